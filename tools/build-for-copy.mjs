@@ -2,9 +2,8 @@
 // tools/copy holds the build's lock meanwhile.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { put, root, text } from '../web/generator/common/files.mjs';
+import { exists, put, remove, root, text } from '../web/generator/common/files.mjs';
 import { publicUrl } from '../web/generator/common/public-url.mjs';
 import { LANGUAGES, SIM_IDS } from '../web/generator/i18n/tables.mjs';
 import { hashOf, readFiles } from '../web/generator/images/source-hashes.mjs';
@@ -36,9 +35,9 @@ export function buildForCopy(choices) {
   const options = [`--dist=${DIST}`, `--copy=${JSON.stringify(copyPlan(ids, choices))}`];
   const modules = ids.map((id) => `build/web/modules/${id}`);
   const inputs = hashOf([...options, publicUrl() ?? '', ...readFiles([...SOURCES, ...modules, 'build/web/fonts'])]);
-  if (!existsSync(join(root, STAMP)) || text(STAMP) !== inputs) {
+  if (!exists(STAMP) || text(STAMP) !== inputs) {
     console.log('Assembling the pages');
-    rmSync(join(root, STAMP), { force: true });
+    remove(STAMP);
     run(process.execPath, ['web/generator/assemble.mjs', 'build/web', ...options]);
     put(STAMP, inputs);
   }

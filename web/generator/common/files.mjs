@@ -1,6 +1,6 @@
 // File access for the generator. Paths are relative to the repository's root.
 
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { threadId } from 'node:worker_threads';
@@ -10,8 +10,16 @@ import { withPolicy } from './policy.mjs';
 /** The repository's root. */
 export const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
+export const exists = (path) => existsSync(join(root, path));
+export const bytesOf = (path) => readFileSync(join(root, path));
+export const remove = (path) => rmSync(join(root, path), { recursive: true, force: true });
+
+/** The paths of a folder's entries, relative to the folder. */
+export const list = (folder, { recursive = false } = {}) =>
+  readdirSync(join(root, folder), { recursive, encoding: 'utf8' });
+
 /** Reads a text file. */
-export const text = (path) => decodeFile(path, readFileSync(join(root, path)));
+export const text = (path) => decodeFile(path, bytesOf(path));
 
 /**
  * Throws unless the file is in UTF-8 or UTF-16, because garbled text would end up in a release, or be written back.
@@ -31,8 +39,8 @@ export const json = (path) => JSON.parse(text(path));
  */
 export function put(path, content) {
   const bytes = Buffer.from(path.endsWith('.html') ? withPolicy(content) : content);
+  if (exists(path) && bytesOf(path).equals(bytes)) return;
   const file = join(root, path);
-  if (existsSync(file) && readFileSync(file).equals(bytes)) return;
   mkdirSync(dirname(file), { recursive: true });
   const unfinished = `${file}.unfinished-${process.pid}-${threadId}`;
   writeFileSync(unfinished, bytes);

@@ -1,9 +1,8 @@
 // Builds and renders Markdown that works the same in every renderer.
 
 import { Marked, Renderer } from 'marked';
-import { EXPLICIT_ID } from './heading-id.mjs';
 import { BOLD, EMPHASIS } from '../../common/emphasis.mjs';
-import { headingId } from './template.mjs';
+import { EXPLICIT_ID, headingId } from './template.mjs';
 
 export const bullets = (lines) => lines.map((line) => `- ${line}`).join('\n');
 export const numbered = (lines) => lines.map((line, i) => `${i + 1}. ${line}`).join('\n');
@@ -52,8 +51,7 @@ export const escapeMarkdown = (sentence) =>
 const MARKDOWN = new Marked({
   renderer: {
     heading({ tokens, text, depth }) {
-      const id = EXPLICIT_ID.exec(text)?.[1] ?? headingId(text);
-      return `<h${depth} id="${id}">${this.parser.parseInline(tokens).replace(EXPLICIT_ID, '')}</h${depth}>\n`;
+      return `<h${depth} id="${headingId(text)}">${this.parser.parseInline(tokens).replace(EXPLICIT_ID, '')}</h${depth}>\n`;
     },
     table(token) {
       // Let a wide table scroll by itself instead of widening the page.

@@ -1,9 +1,7 @@
 // Finds the class members that a minifier may rename. It can't tell by itself, because `private` is gone once the
 // TypeScript has been compiled.
 
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { root, text } from './files.mjs';
+import { list, text } from './files.mjs';
 
 const DECLARATION = /\bprivate (?:readonly |async )?(\w+)/g;
 const OWN_USE = /\bthis\.\w+/g;
@@ -21,7 +19,7 @@ export function privateNames(source) {
 
 /** Matches the private names of all browser code. */
 export function privateNamePattern() {
-  const files = readdirSync(join(root, 'web'), { recursive: true, encoding: 'utf8' });
-  const sources = files.filter((file) => /\.(ts|mjs|json)$/.test(file)).map((file) => text(join('web', file)));
+  const files = list('web', { recursive: true });
+  const sources = files.filter((file) => /\.(ts|mjs|json)$/.test(file)).map((file) => text(`web/${file}`));
   return new RegExp(`^(${privateNames(sources.join('\n')).join('|')})$`);
 }

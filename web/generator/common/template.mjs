@@ -13,8 +13,11 @@ export const inlineJson = (data) => JSON.stringify(data).replaceAll('<', '\\u003
 /** An element with data for a page's script. @type {(id: string, data: unknown) => string} */
 export const jsonScript = (id, data) => `<script type="application/json" id="${id}">${inlineJson(data)}</script>`;
 
+/** Matches an id at the end of a heading. Write it with spaces, since MkDocs macros treat {# as a comment. */
+export const EXPLICIT_ID = / \{ ?#([\w-]+) ?\}$/;
+
 /** A heading's id. Keep it stable, since other sites may link to it. @param {string} text */
-export const headingId = (text) => text.toLowerCase().replace(/[^a-z0-9]+/g, '-');
+export const headingId = (text) => EXPLICIT_ID.exec(text)?.[1] ?? text.toLowerCase().replace(/[^a-z0-9]+/g, '-');
 
 /**
  * Renders the named template. Throws if a value is missing.

@@ -1,9 +1,7 @@
 // Cuts Inter down to the web fonts of the pages' HTML. The scenes have their own copy (cmake/fonts.cmake).
 
-import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
-import { json, put, root } from './files.mjs';
+import { bytesOf, exists, json, put } from './files.mjs';
 import { hashedName } from './hashed-names.mjs';
 
 /** @typedef {{ name: string, weight: string, range: string, bytes: Buffer }} Font */
@@ -56,12 +54,12 @@ async function fontRules(urlOf) {
 async function cutFont(style, range) {
   const inputs = JSON.stringify([range, OPTIONS, json('package.json').devDependencies]);
   const cached = `build/fonts/${hashedName(`${style}.woff2`, inputs)}`;
-  if (!existsSync(join(root, cached))) {
+  if (!exists(cached)) {
     const subsetFont = createRequire(import.meta.url)('subset-font');
-    const whole = readFileSync(join(root, `node_modules/inter-ui/Inter (web)/Inter-${style}.woff2`));
+    const whole = bytesOf(`node_modules/inter-ui/Inter (web)/Inter-${style}.woff2`);
     put(cached, await subsetFont(whole, charactersIn(range), OPTIONS));
   }
-  return readFileSync(join(root, cached));
+  return bytesOf(cached);
 }
 
 /** @param {string} range  a CSS unicode-range */

@@ -1,9 +1,7 @@
 // Runs a sim's WebAssembly module under Node.js, without a window. The "engine" is the module's JavaScript API, declared
 // in the type Engine in web/module.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { root, text } from '../common/files.mjs';
+import { bytesOf, text } from '../common/files.mjs';
 import { installInterpreter } from './interpreter.mjs';
 
 /**
@@ -16,12 +14,12 @@ import { installInterpreter } from './interpreter.mjs';
  * @type {(buildFolder: string, id: string) => { wasm: Buffer, script: string }}
  */
 export const readModule = (buildFolder, id) => ({
-  wasm: readFileSync(join(root, buildFolder, 'modules', id, 'sim.wasm')),
+  wasm: bytesOf(`${buildFolder}/modules/${id}/sim.wasm`),
   script: text(`${buildFolder}/modules/${id}/sim.js`),
 });
 
 /** The scenes' font (cmake/fonts.cmake). @param {string} buildFolder */
-export const readFont = (buildFolder) => readFileSync(join(root, buildFolder, 'fonts/inter.ttc'));
+export const readFont = (buildFolder) => bytesOf(`${buildFolder}/fonts/inter.ttc`);
 
 /**
  * Runs Emscripten's script with stand-ins for a browser's globals, and returns its factory. It hides `process`, because a

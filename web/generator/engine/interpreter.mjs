@@ -1,17 +1,17 @@
 // Builds Write a Node's interpreter for the page, and loads the same code under Node for scripts and tests.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join, parse } from 'node:path';
+import { parse } from 'node:path';
 import { bundle, importBundled } from '../common/bundle.mjs';
-import { root, text } from '../common/files.mjs';
+import { list, text } from '../common/files.mjs';
 import { addStepCounter } from './meter.mjs';
 
 /** Wraps `compute` so that it runs only once. Callers omit `result`, which holds the cached value. */
 const once = (compute, result) => () => (result ??= compute());
 
 const readFolder = (folder) =>
-  Object.fromEntries(readdirSync(join(root, folder)).map((file) => [parse(file).name, text(`${folder}/${file}`)]));
+  Object.fromEntries(list(folder).map((file) => [parse(file).name, text(`${folder}/${file}`)]));
 
 const { resolve } = createRequire(import.meta.url);
 

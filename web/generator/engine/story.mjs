@@ -23,9 +23,7 @@ const storyState = (engine) => JSON.parse(engine.story());
  * @type {(engine: Engine, id: string) => Generator<Step>}
  */
 export function* playStory(engine, id) {
-  openLink(engine, id, 'story=1');
-  const { steps = [], puzzles = [] } = storyState(engine) ?? {};
-  for (const [i, { id: stepId, title, terms }] of [...steps, ...puzzles].entries()) {
+  for (const { id: stepId, title, terms, isPuzzle } of listStory(engine, id)?.steps ?? []) {
     const name = `Step "${stepId}" of the story of ${id}`;
     let state = waitForPause(engine, name);
     const [setup, question] = [state.sentence, state.answers && state.question];
@@ -40,7 +38,6 @@ export function* playStory(engine, id) {
     const { query } = JSON.parse(engine.link('moment'));
     const result = state.sentence;
     const resultTerms = terms.filter((term) => result.includes(`[[${term}]]`));
-    const isPuzzle = i >= steps.length;
     yield { id: stepId, title, setup, question, task, isPuzzle, result, terms, resultTerms, link: `?${query}` };
     engine.advanceStory(-1);
   }
@@ -53,13 +50,13 @@ export function readStory(engine, id) {
 }
 
 /**
- * A story's steps and puzzles with only their ids and titles, which takes no playing.
- * @type {(engine: Engine, id: string) => { steps: Pick<Step, 'id' | 'title' | 'isPuzzle'>[] } | undefined}
+ * Opens a story, and lists what is known of its steps and puzzles without playing them.
+ * @type {(engine: Engine, id: string) => { steps: Pick<Step, 'id' | 'title' | 'terms' | 'isPuzzle'>[] } | undefined}
  */
 export function listStory(engine, id) {
   openLink(engine, id, 'story=1');
   const { steps = [], puzzles = [] } = storyState(engine) ?? {};
-  const tasks = [...steps, ...puzzles].map(({ id, title }, i) => ({ id, title, isPuzzle: i >= steps.length }));
+  const tasks = [...steps, ...puzzles].map((task, i) => ({ ...task, isPuzzle: i >= steps.length }));
   return tasks.length ? { steps: tasks } : undefined;
 }
 

@@ -1,15 +1,10 @@
 // Writes the translation files that sim pages load.
 
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { serializeEntries, moduleEntries } from '../../common/module-words.mjs';
-import { json, put, root } from '../common/files.mjs';
+import { json, put, remove } from '../common/files.mjs';
 import { LANGUAGES, completeTable, usableTranslation } from './tables.mjs';
 
 export const TRANSLATED_TAGS = Object.keys(LANGUAGES).filter((tag) => tag !== 'en');
-
-/** The tags of the translations plus the "long" pseudo-locale, which lengthens English text to test layouts. */
-export const TRANSLATED_AND_PSEUDO_TAGS = [...TRANSLATED_TAGS, 'long'];
 
 const tableNamesForSim = (id) => ['shared', id, `lessons/${id}`, ...(id === 'write-a-node' ? ['editor'] : [])];
 
@@ -41,17 +36,17 @@ export function useLanguage(engine, id, tag) {
 }
 
 /**
- * Writes the translation tables that pages fetch, and the English ones beside them.
+ * Writes the translation tables that pages fetch, the English ones, and the "long" pseudo-locale that tests layouts.
  * @param {string[]} ids  the sims
  * @param {string} dist  the output folder
  */
 export function writeLanguages(ids, dist) {
   const folder = `${dist}/sims/shared/languages`;
-  rmSync(join(root, folder), { recursive: true, force: true });
+  remove(folder);
   put(`${folder}/languages.json`, `${JSON.stringify(LANGUAGES, null, 2)}\n`);
   put(`${folder}/retired.json`, JSON.stringify(json('languages/retired.json')));
   for (const table of new Set(ids.flatMap(tableNamesForSim))) {
-    for (const tag of ['en', ...TRANSLATED_AND_PSEUDO_TAGS])
+    for (const tag of ['en', ...TRANSLATED_TAGS, 'long'])
       put(`${folder}/${tag}/${table}.json`, `${JSON.stringify(tableToShip(table, tag), null, 1)}\n`);
   }
 }

@@ -1,10 +1,8 @@
 // Loads the translation tables. Each is a flat map from keys to sentences, collected from the English sources.
 // Keys that start with @ hold the plural rule and number separators instead (see grammar.mjs).
 
-import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { parseStrictJson, parseTranslation } from '../../common/strict-json.mjs';
-import { json, root, text } from '../common/files.mjs';
+import { exists, json, list, text } from '../common/files.mjs';
 import { defaultGrammar, grammarSyntaxError } from './grammar.mjs';
 import { chapterTable, siteTable } from './site-words.mjs';
 import { translationError, withoutOutdated } from './translations.mjs';
@@ -14,10 +12,9 @@ import { translationError, withoutOutdated } from './translations.mjs';
 /** @type {Record<string, { name: string, fallback?: string, direction?: string }>} */
 export const LANGUAGES = parseFile('languages/languages.json', parseStrictJson);
 
-const exists = (path) => existsSync(join(root, path));
 const simFolder = (id) => `sims/${id.replaceAll('-', '_')}`;
 
-export const SIM_IDS = readdirSync(join(root, 'sims'))
+export const SIM_IDS = list('sims')
   .filter((folder) => exists(`sims/${folder}/about.json`))
   .map((folder) => folder.replaceAll('_', '-'));
 
@@ -64,7 +61,7 @@ export const termKey = (term) => `term.${term.toLowerCase().replace(/[^a-z0-9]/g
 
 /** The English strings that every sim page needs: those of the framework, the page's scripts, the glossary and so on. */
 function sharedTable() {
-  const textFiles = readdirSync(join(root, 'web'), { recursive: true }).filter((path) =>
+  const textFiles = list('web', { recursive: true }).filter((path) =>
     /^(?!node\/|site\/)[\w/]+\/(\w+\.)?texts\.json$/.test(path),
   );
   // Ignore subfolders, so that moving a file doesn't reorder the translations.

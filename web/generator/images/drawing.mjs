@@ -1,9 +1,7 @@
 // Plays one sim's story and renders its images in one language. Both are slow, so build/site/ records a hash of the
 // inputs, and the work is skipped while the hash matches.
 
-import { existsSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { json, put, root } from '../common/files.mjs';
+import { exists, json, put, remove } from '../common/files.mjs';
 import { playStory, readStory } from '../engine/story.mjs';
 import { useLanguage } from '../i18n/languages.mjs';
 import { ENGLISH } from '../i18n/locale.mjs';
@@ -21,7 +19,6 @@ import { hashOf } from './source-hashes.mjs';
  * @typedef {import('../i18n/locale.mjs').Locale} Locale
  */
 
-const exists = (path) => existsSync(join(root, path));
 const cacheFile = (id, tag, kind) => `build/site/${tag}/${id}-${kind}.json`;
 /** Lists the images in the site's output folder. */
 const pictureRecord = (site, id, tag) => cacheFile(id, tag, `pictures-in-${site.dist.replace(/\W/g, '-')}`);
@@ -96,8 +93,7 @@ export function draw(engine, site, sim, locale) {
   // If this is interrupted, the next build must redraw these images, and still know which ones to remove.
   put(record, JSON.stringify({ files: [...(previous?.files ?? []), ...paths] }));
   for (const [path, content] of files) put(`${site.dist}/${path}`, content);
-  for (const path of previous?.files ?? [])
-    if (!paths.includes(path)) rmSync(join(root, site.dist, path), { force: true });
+  for (const path of previous?.files ?? []) if (!paths.includes(path)) remove(`${site.dist}/${path}`);
   put(record, JSON.stringify({ hash, sourceHash: site.sourceHashes[id], files: paths }));
   return files.length;
 }

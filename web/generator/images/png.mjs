@@ -1,16 +1,24 @@
 // An encoder for PNG files with a palette (ISO/IEC 15948), which pngjs can't write.
 
-import { deflateSync } from 'node:zlib';
+import { deflateSync, gzipSync } from 'node:zlib';
 
+const BIT_DEPTH = 8;
 const INDEXED = 3; // a PNG color type
 
 /** Encodes an image with a palette of at most `maxColors`, dropping the alpha channel. */
 export function smallPng(picture, maxColors) {
-  const { paletteChunk, indexed } = quantize(picture, maxColors);
-  return pngFile(picture, [paletteChunk, chunk('IDAT', compressRows(indexed, picture.width))]);
+  const { width, height } = picture;
+  const { palette, indexed } = quantize(picture, maxColors);
+  return Buffer.concat([
+    Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'),
+    chunk('IHDR', [...uint32s(width, height), BIT_DEPTH, INDEXED, 0, 0, 0]), // default compression, filter and interlacing
+    chunk('PLTE', palette.flatMap(channels)),
+    chunk('IDAT', compressRows(indexed, width)),
+    chunk('IEND', []),
+  ]);
 }
 
-/** Returns a PLTE chunk, and the image as palette indices. */
+/** Returns the palette, and the image as palette indices. */
 function quantize(picture, maxColors) {
   const runs = runsOf(picture);
   const colors = mostFrequentFirst(runs);
@@ -18,7 +26,7 @@ function quantize(picture, maxColors) {
   const indices = new Map(colors.map((color) => [color, nearestColorIndex(palette, color)]));
   const indexed = new Uint8Array(runs.starts.at(-1));
   for (const [i, color] of runs.colors.entries()) indexed.fill(indices.get(color), runs.starts[i], runs.starts[i + 1]);
-  return { paletteChunk: chunk('PLTE', Buffer.from(palette.flatMap(channels))), indexed };
+  return { palette, indexed };
 }
 
 /** Splits an image into runs of one color. `starts` has one more entry than `colors`: the end of the last run. */
@@ -87,31 +95,13 @@ function nearestColorIndex(palette, color) {
   return best;
 }
 
-function pngFile({ width, height }, chunks) {
-  const header = Buffer.alloc(13);
-  header.writeUInt32BE(width, 0);
-  header.writeUInt32BE(height, 4);
-  header.set([8, INDEXED], 8); // bit depth and color type
-  return Buffer.concat([
-    Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'),
-    chunk('IHDR', header),
-    ...chunks,
-    chunk('IEND', Buffer.alloc(0)),
-  ]);
-}
-
-const CRC_TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
-  for (let bit = 0; bit < 8; ++bit) byte = byte & 1 ? (byte >>> 1) ^ 0xedb88320 : byte >>> 1;
-  return byte;
-});
-
+/** Node 18 has no zlib.crc32(), but a gzip file ends with the same checksum, followed by a length. */
 function crc32(bytes) {
-  let crc = ~0;
-  for (const byte of bytes) crc = (crc >>> 8) ^ CRC_TABLE[(crc ^ byte) & 255];
-  return ~crc >>> 0;
+  const gzipped = gzipSync(bytes, { level: 0 });
+  return gzipped.readUInt32LE(gzipped.length - 8);
 }
 
 function chunk(type, data) {
-  const typeAndData = Buffer.concat([Buffer.from(type, 'latin1'), data]);
+  const typeAndData = Buffer.concat([Buffer.from(type, 'latin1'), Buffer.from(data)]);
   return Buffer.concat([uint32s(data.length), typeAndData, uint32s(crc32(typeAndData))]);
 }

@@ -3,10 +3,9 @@
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import { PNG } from 'pngjs';
 import { colorOf } from '../common/colors.mjs';
-import { root } from '../common/files.mjs';
+import { bytesOf } from '../common/files.mjs';
 import { escapeHtml, fill } from '../common/template.mjs';
 
 export const WIDTH = 1200;
@@ -29,7 +28,7 @@ const COLORS = { ground: dark('region'), ink: dark('text'), soft: dark('text_sof
  * @returns {(preview: { title: string, question: string, picture: Buffer }) => Uint8Array}
  */
 export function previewRenderer() {
-  const font = readFileSync(join(root, 'node_modules/inter-ui/Inter (web)/Inter-SemiBold.woff2'));
+  const font = bytesOf('node_modules/inter-ui/Inter (web)/Inter-SemiBold.woff2');
   const options = { font: { fontBuffers: [font] } };
   const widthOf = (words, size) =>
     new Resvg(

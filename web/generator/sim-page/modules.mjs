@@ -1,9 +1,7 @@
 // Puts each sim's WebAssembly module into the sim's folder, exactly as Emscripten linked it.
 
-import { readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { transformSync } from 'esbuild';
-import { put, root } from '../common/files.mjs';
+import { list, put, remove } from '../common/files.mjs';
 import { hashedName } from '../common/hashed-names.mjs';
 import { readModule } from '../engine/engine.mjs';
 
@@ -21,8 +19,8 @@ export function writeModule({ buildFolder, dist, minify }, id) {
   const moduleName = hashedName(`${id}.wasm`, built.wasm);
   const folder = `${dist}/sims/${id}`;
   put(`${folder}/${moduleName}`, built.wasm);
-  for (const name of readdirSync(join(root, folder))) {
-    if (name.endsWith('.wasm') && name !== moduleName) rmSync(join(root, folder, name));
+  for (const name of list(folder)) {
+    if (name.endsWith('.wasm') && name !== moduleName) remove(`${folder}/${name}`);
   }
   const script = minify ? transformSync(built.script, { minify }).code : built.script;
   return { wasm: built.wasm, moduleName, script, scriptName: hashedName('microsims.js', script) };

@@ -1,10 +1,8 @@
 // The files in sims/shared/: the scripts, styles and fonts of every sim page.
 
 import { createHash } from 'node:crypto';
-import { readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { bundle, HOST_BROWSERS } from '../common/bundle.mjs';
-import { put, root, text } from '../common/files.mjs';
+import { list, put, remove, text } from '../common/files.mjs';
 import { isHashedName, hashedName, withHashedNames } from '../common/hashed-names.mjs';
 import { privateNamePattern } from '../common/private-names.mjs';
 import { fill } from '../common/template.mjs';
@@ -131,8 +129,8 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, sims) {
   };
   const folder = `${dist}/sims/shared`;
   for (const [name, content] of Object.entries(shared)) put(`${folder}/${name}`, content);
-  for (const name of readdirSync(join(root, folder))) {
-    if (isHashedName(name) && !(name in shared)) rmSync(join(root, folder, name));
+  for (const name of list(folder)) {
+    if (isHashedName(name) && !(name in shared)) remove(`${folder}/${name}`);
   }
   return { names, files, define, workbench };
 }

@@ -3,9 +3,8 @@
 import { gzipSync } from 'node:zlib';
 import { loadAbout } from '../common/about.mjs';
 import { bundle } from '../common/bundle.mjs';
-import { json, put } from '../common/files.mjs';
+import { json, list, put, remove } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
-import { removeLeftovers } from '../common/leftovers.mjs';
 import { withProgress } from '../common/progress.mjs';
 import { fill, inlineJson } from '../common/template.mjs';
 import { inlineFontRules } from '../common/typeface.mjs';
@@ -40,10 +39,11 @@ export async function writeSimPages(target, ids, { quick = false } = {}) {
     ...describeSim(engines[id], id, quick),
     ...writeModule(target, id),
   }));
-  removeLeftovers(
-    target.dist,
-    SIM_IDS.filter((id) => !ids.includes(id)),
-  );
+  // An earlier build may have had other sims, or been interrupted in put().
+  for (const id of SIM_IDS) if (!ids.includes(id)) remove(`${target.dist}/sims/${id}`);
+  for (const path of list(target.dist, { recursive: true })) {
+    if (path.includes('.unfinished-')) remove(`${target.dist}/${path}`);
+  }
   const shared = await writeSharedFiles(target, sims);
   writeLanguages(ids, target.dist);
   for (const sim of sims)

@@ -1,8 +1,7 @@
 // Parses the chapter (examples/book/docs/index.md) into blocks whose strings have translation keys.
 
 import { text } from '../common/files.mjs';
-import { EXPLICIT_ID } from '../common/heading-id.mjs';
-import { headingId } from '../common/template.mjs';
+import { EXPLICIT_ID, headingId } from '../common/template.mjs';
 
 /**
  * @typedef {{ key: string, english: string }} Piece
@@ -42,7 +41,7 @@ function parseBlocks(remaining, keyPrefix) {
   for (let block = remaining.shift(); block && block !== '</details>'; block = remaining.shift()) {
     const [, hashes, heading] = /^(#+) (.*)/.exec(block) ?? [];
     if (heading) {
-      const id = EXPLICIT_ID.exec(heading)?.[1] ?? headingId(heading);
+      const id = headingId(heading);
       [keyPrefix, count] = [id.replace(/-$/, ''), 0];
       blocks.push({
         kind: 'heading',

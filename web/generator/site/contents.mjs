@@ -11,7 +11,7 @@ import { LANGUAGES } from '../i18n/tables.mjs';
 import { WRITE_A_NODE } from '../sim-page/workbench.mjs';
 import { indexPieces } from './index-page.mjs';
 import { iframeHtml, neighborLink } from './lesson.mjs';
-import { simsInOrder } from './path.mjs';
+import { requireSim, simsInOrder } from './path.mjs';
 
 /** @typedef {{ locale: Locale, path: import('./path.mjs').PathEntry[] }} Edition  the sims in order, in one language */
 
@@ -55,7 +55,6 @@ export function writeContents({ sims, dist }) {
     return name === 'languages' ? conditionsOfTable(rest) : conditionsOfShared(name);
   };
   const editions = Object.keys(LANGUAGES).map((tag) => translatedPath(sims, new Locale(tag)));
-  const links = lessonLinks(sims, editions);
   /** @type {import('../../package/npm/copy/select.mjs').Contents} */
   const contents = {
     languages: LANGUAGES,
@@ -64,7 +63,7 @@ export function writeContents({ sims, dist }) {
       title: sim.title,
       height: sim.suggestedHeight,
       iframe: iframeHtml(sim, `sims/${sim.id}/main.html`),
-      links: links[sim.id],
+      links: Object.fromEntries(editions.map((edition) => [edition.locale.tag, linksTo(sim.id, edition)])),
     })),
     indexPage: Object.fromEntries(editions.map(({ locale, path }) => [locale.tag, indexPieces(path, locale)])),
     files: Object.fromEntries(paths.map((path) => [path, conditionsOf(path.split('/'))])),
@@ -78,18 +77,8 @@ function translatedPath(sims, locale) {
   return { locale, path: simsInOrder(translated, locale) };
 }
 
-/**
- * The links to each lesson, by sim and language, from which a partial copy makes its own chain.
- * @param {import('./path.mjs').Sim[]} sims
- * @param {Edition[]} editions
- */
-function lessonLinks(sims, editions) {
-  const links = Object.fromEntries(sims.map(({ id }) => [id, {}]));
-  for (const { locale, path } of editions) {
-    for (const sim of path) {
-      const link = (rel) => neighborLink(sim, rel, 'index.html', locale);
-      links[sim.id][locale.tag] = { prev: link('prev'), next: link('next') };
-    }
-  }
-  return links;
+/** The links to a lesson, from which a partial copy makes its own chain. @type {(id: string, edition: Edition) => object} */
+function linksTo(id, { locale, path }) {
+  const link = (rel) => neighborLink(requireSim(path, id), rel, 'index.html', locale);
+  return { prev: link('prev'), next: link('next') };
 }

@@ -96,19 +96,12 @@ export function metadata({ id, title, height, suggestedHeight, controls, version
   };
 }
 
-const TYPES = { button: 'button', slider: 'slider', toggle: 'checkbox', choice: 'dropdown' };
-
 // These fields go next to `label` rather than in the search schema's `properties`, where they would match more than one
 // control type.
 function describeControl({ id, kind, label, min, max, step, value, options, optionLabels }) {
-  const kindFields = {
-    button: () => ({}),
-    slider: () => ({ min, max, step, default: value }),
-    toggle: () => ({ default: value }),
-    choice: () => ({
-      options: options.map((option, i) => ({ value: option, label: optionLabels?.[i] ?? option })),
-      default: value,
-    }),
-  }[kind]();
-  return { id, type: TYPES[kind], label, ...kindFields };
+  if (kind === 'button') return { id, type: 'button', label };
+  if (kind === 'slider') return { id, type: 'slider', label, min, max, step, default: value };
+  if (kind === 'toggle') return { id, type: 'checkbox', label, default: value };
+  const labeled = options.map((option, i) => ({ value: option, label: optionLabels?.[i] ?? option }));
+  return { id, type: 'dropdown', label, options: labeled, default: value };
 }

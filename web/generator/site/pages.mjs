@@ -49,21 +49,12 @@ export async function prepareSite(sims, settings) {
   const { minify, dist } = settings;
   const site = {
     ...settings,
-    sims: sims.map(
-      ({ id, title, view, height, suggestedHeight, version, controls, about, moduleName, scriptName }) => ({
-        id,
-        moduleName,
-        scriptName,
-        title,
-        view,
-        height,
-        suggestedHeight,
-        version,
-        controls,
-        about: { ...about, activities: about.activities.map(withExperimentLink) },
-        transcript: about.lab ? text(`labs/transcripts/${id}.txt`) : undefined,
-      }),
-    ),
+    // The site is saved as JSON, and needs neither a sim's module nor its first screen.
+    sims: sims.map(({ wasm, script, page, early, earlyWords, about, ...sim }) => ({
+      ...sim,
+      about: { ...about, activities: about.activities.map(withExperimentLink) },
+      transcript: about.lab ? text(`labs/transcripts/${sim.id}.txt`) : undefined,
+    })),
     sourceHashes: sourceHashes(sims.map(({ id }) => id)),
   };
   const engines = await enginesOf(site);

@@ -39,7 +39,10 @@ export function readBook(folder) {
 /** @type {(file: string) => Book} */
 function readBookFrom(file) {
   const { settings, problem } = readSettings(file);
-  const found = locations(file, settings);
+  const folder = dirname(file);
+  const docs = join(folder, relative(folder, resolve(folder, `${currentValue(settings.docs_dir) || 'docs'}`)));
+  const url = /https?:\/\/[^\s\]<>]+/.exec(currentValue(settings.site_url))?.[0].replace(/\/*$/, '/');
+  const found = { file, nav: settings.nav, docs, url };
   /** @param {string} why */
   const unsure = (why) => {
     const doubt = `it couldn't read all of ${file} (${why})`;
@@ -48,7 +51,7 @@ function readBookFrom(file) {
   if (problem) return unsure(problem);
   try {
     const answer = hasDirectoryUrls(file, settings);
-    const book = { ...found, root: rootPath(settings, found.url, answer) };
+    const book = { ...found, root: rootPath(settings, url, answer) };
     // Zensical rewrites the URLs in raw HTML, so they are relative to the Markdown file. Its defaults include attr_list.
     if (file.endsWith('.toml')) return { ...book, hasDirectoryUrls: false, lacksAttrList: false };
     const extensions = namedEntries(settings.markdown_extensions);
@@ -73,17 +76,6 @@ function rootPath(settings, url, hasDirectoryUrls) {
   if (url) return new URL(url).pathname;
   // A book with neither a URL nor directory URLs is meant to be read from a disk.
   return hasDirectoryUrls === true ? '/' : undefined;
-}
-
-/** @type {(file: string, settings: Settings) => Pick<Book, 'file' | 'docs' | 'url' | 'nav'>} */
-function locations(file, settings) {
-  const folder = dirname(file);
-  return {
-    file,
-    nav: settings.nav,
-    docs: join(folder, relative(folder, resolve(folder, `${currentValue(settings.docs_dir) || 'docs'}`))),
-    url: /https?:\/\/[^\s\]<>]+/.exec(currentValue(settings.site_url))?.[0].replace(/\/*$/, '/'),
-  };
 }
 
 /** @param {any} setting */

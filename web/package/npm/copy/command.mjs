@@ -41,8 +41,9 @@ and replaces nothing that you wrote or edited (docs/embed.md). If an option repl
 first saves the file in .microsims-backup, outside FOLDER.`;
 
 /**
- * @typedef {object} Request
- * @property {string} folder
+ * @typedef {Options & Findings} Request
+ *
+ * @typedef {object} Findings  what the options mean for their folder
  * @property {import('./site.mjs').Site} site
  * @property {import('./select.mjs').Choices} choices
  * @property {import('./record.mjs').Copy} [earlier]
@@ -51,10 +52,6 @@ first saves the file in .microsims-backup, outside FOLDER.`;
  * @property {string[]} undo  the options that bring those back
  * @property {import('./wording-file.mjs').Section[]} sections  the author's wording
  * @property {boolean} losesUnaskedAnswers
- * @property {boolean} discardsEdits
- * @property {boolean} mayReplace
- * @property {boolean} repeatsSnippets
- * @property {boolean} isDryRun
  * @property {string[]} warnings
  * @property {Request} [keys]  the private copy with the answer keys
  *
@@ -69,7 +66,7 @@ first saves the file in .microsims-backup, outside FOLDER.`;
  */
 export function readRequest(args, known) {
   const options = parseArguments(args, known);
-  const { folder, discardsEdits, mayReplace, repeatsSnippets, isDryRun } = options;
+  const { folder } = options;
   const site = describeSite(folder);
   const earlier = findReplaceableCopy(folder, options, known);
   const choices = {
@@ -88,7 +85,7 @@ export function readRequest(args, known) {
   const removed = difference(before, choices, known);
   /** @type {Request} */
   const request = {
-    folder,
+    ...options,
     site,
     choices,
     earlier,
@@ -98,13 +95,9 @@ export function readRequest(args, known) {
     sections,
     losesUnaskedAnswers:
       removed.includes('answers') && !options.remove.some((name) => /^(answers|lessons)$/.test(name)),
-    discardsEdits,
-    mayReplace,
-    repeatsSnippets,
-    isDryRun,
     warnings,
   };
-  if (options.keysFolder) request.keys = requestForKeys(options.keysFolder, request, options, known);
+  if (options.keysFolder) request.keys = requestForKeys(options.keysFolder, request, known);
   return request;
 }
 
@@ -141,8 +134,8 @@ function getsLessons({ sims, remove }, choices, earlier) {
   return !earlier?.choices.markdown || (earlier.format < 3 && sims.length > 0);
 }
 
-/** @type {(folder: string, published: Request, options: Options, known: Known) => Request} */
-function requestForKeys(folder, published, options, known) {
+/** @type {(folder: string, published: Request, known: Known) => Request} */
+function requestForKeys(folder, published, known) {
   if (isPublished(join(folder, 'sims'), published.folder) || isPublished(folder, published.folder))
     throw new Error(`the answer keys would be published in ${folder}; choose a folder outside your site`);
   return {
@@ -150,7 +143,7 @@ function requestForKeys(folder, published, options, known) {
     folder,
     site: { usesMarkdown: false, forms: [], url: published.site.url },
     choices: { ...published.choices, extras: ['answers', 'offline'], markdown: false },
-    earlier: findReplaceableCopy(folder, options, known),
+    earlier: findReplaceableCopy(folder, published, known),
   };
 }
 
