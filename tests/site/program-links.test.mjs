@@ -27,6 +27,7 @@ for (const file of files) {
       const warnings = JSON.parse(engine.openLink(stored.toString().replaceAll('+', '%20')));
       assert.equal(warnings.length, usedRetiredRules(stored) ? 1 : 0, `${link}: ${warnings}`);
       assert.equal(engine.press('run'), '');
+      while (engine.findMore()); // the page computes a long run in slices
       assert.notEqual(JSON.parse(engine.state()).verdict.kind, 'internal-error', link);
       const shared = new URLSearchParams(JSON.parse(engine.link('moment')).query);
       for (const name of INPUTS.filter((each) => stored.has(each))) assert.equal(shared.get(name), stored.get(name), `${name} in ${link}`);

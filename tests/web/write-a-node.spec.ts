@@ -281,11 +281,20 @@ test('a search shows its progress, and can be stopped', async ({ page }) => {
   await expect(button(page, texts.find)).toBeFocused();
 });
 
+test('a script can read the verdict of a long run at once', async ({ page }) => {
+  await open(page, '?challenge=raft&nodes=25&operations=100&program=solution');
+  const after = await page.evaluate(() => {
+    microsim.press('run');
+    return microsim.state();
+  });
+  expect(after).toMatchObject({ verdict: { ok: true } });
+});
+
 test('a long run is computed in the background, can be stopped, and gets its whole trace', async ({ page }) => {
   await open(page, '?challenge=raft&nodes=25&operations=100&program=solution');
   // The page itself presses Stop, so that the run can't end first.
   const progressLabel = await page.evaluate(async () => {
-    microsim.press('run');
+    document.querySelector<HTMLElement>('[data-id=run] button')!.click();
     const bar = document.querySelector<HTMLElement>('.search')!;
     while (bar.hidden) await new Promise(requestAnimationFrame);
     const label = bar.querySelector('progress')!.ariaLabel;

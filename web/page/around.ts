@@ -68,7 +68,7 @@ export class PageUi {
       this.inCommand = true;
       try {
         engine.handleQueuedInput();
-        command();
+        sim.forUser(command);
         onCommand();
       } catch (error) {
         this.reader.announce((error as Error).message);

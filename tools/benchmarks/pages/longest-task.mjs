@@ -26,7 +26,7 @@ async function play({ seconds, seed, mark }) {
   async function act(words, action) {
     performance.mark(`${mark}${view}: ${words}`);
     try {
-      action();
+      /** @type {import('../../../web/page/api/microsim-api').MicroSimApi} */ (microsim).forUser(action);
     } catch (error) {
       if (!(error instanceof RangeError)) throw error; // a sim may refuse a move
     }

@@ -46,17 +46,24 @@ export class Search {
   /** See ProgramEditor.advanceSearch(). */
   advance(seconds: number): boolean {
     if (!Number.isFinite(seconds) || seconds < 0) return false; // the engine reports the error
-    const search = () =>
-      (JSON.parse(this.engine.state()) as { search: { tried: number; found: boolean } | null }).search;
-    let tried = search()?.tried;
+    let tried = this.search()?.tried;
     if (tried === undefined) return false;
     for (let runs = seconds * RUNS_PER_SECOND; this.engine.findMore(); ) {
       // A run may take several slices. Those for shrinking aren't in `tried`, so each of their slices counts.
-      const now = search()!;
+      const now = this.search()!;
       if ((now.found || now.tried > tried) && --runs <= 0) return true;
       tried = now.tried;
     }
     return false;
+  }
+
+  /** See ProgramEditor.finishRun(). */
+  finishRun(): void {
+    if (!this.search()) while (this.engine.findMore());
+  }
+
+  private search(): { tried: number; found: boolean } | null {
+    return JSON.parse(this.engine.state()).search;
   }
 
   private runSlice(): void {

@@ -27,7 +27,10 @@ import { Tabs } from './tabs';
 import { TraceView, type Trace } from './trace';
 import { english, say } from '../words';
 
-type Sim = Pick<MicroSim, 'press' | 'set' | 'seek' | 'advance' | 'end'> & { editor?: ProgramEditor };
+type Sim = Pick<MicroSim, 'press' | 'set' | 'seek' | 'advance' | 'end'> & {
+  editor?: ProgramEditor;
+  forUser(commands: () => void): void;
+};
 
 /** The parts of the sim's state() that the editor uses. */
 interface State {
@@ -112,7 +115,8 @@ export class Workbench implements ProgramEditor {
     Object.assign(this, { query, onSimChanged });
     // An old link has its program after the "?", where a reload or a copy of the URL would send it to the server again.
     if (hasProgram(location.search)) history.replaceState(history.state, '', `${location.pathname}#${query}`);
-    const run = () => this.tryCommand(() => sim.press('run'));
+    const pressRun = () => sim.forUser(() => sim.press('run'));
+    const run = () => this.tryCommand(pressRun);
     this.editor = new Editor(requireElement('.editor'), run, (change) => this.onEdit(change));
     this.search = new Search(this.engine, onSimChanged);
     this.nextChallenge = button(say('nextChallenge'), 'answer onward', () => {
@@ -137,7 +141,7 @@ export class Workbench implements ProgramEditor {
         this.tryCommand(() => {
           this.detour = schedule === this.detour?.from ? undefined : { from: this.schedule(), to: schedule };
           sim.set('schedule', schedule);
-          sim.press('run');
+          pressRun();
         }),
     });
     const download = Object.assign(
@@ -217,6 +221,10 @@ export class Workbench implements ProgramEditor {
 
   advanceSearch(seconds: number): boolean {
     return this.search.advance(seconds);
+  }
+
+  finishRun(): void {
+    this.search.finishRun();
   }
 
   encode(query: string): string {

@@ -9,6 +9,7 @@ import type { Parameters } from './parameters';
 export class MicroSimApi implements MicroSim {
   private engine?: Engine;
   private onCommand = () => {};
+  private isUsersCommand = false;
   /** A control's position on the page, relative to the scene's canvas. */
   rectOf: (control: Control) => Control['rect'] = () => undefined;
   editor?: ProgramEditor;
@@ -30,6 +31,16 @@ export class MicroSimApi implements MicroSim {
   attach(engine: Engine, onCommand: () => void): void {
     this.engine = engine;
     this.onCommand = onCommand;
+  }
+
+  /** Gives the user's commands, which may leave a long run to the background. A script can read its result at once. */
+  forUser(commands: () => void): void {
+    this.isUsersCommand = true;
+    try {
+      commands();
+    } finally {
+      this.isUsersCommand = false;
+    }
   }
 
   /** Resolves `ready`. */
@@ -155,6 +166,7 @@ export class MicroSimApi implements MicroSim {
     engine.handleQueuedInput();
     const error = command(engine);
     if (error) throw toError(JSON.parse(error) as EngineError);
+    if (!this.isUsersCommand) this.editor?.finishRun();
     this.onCommand();
   }
 
