@@ -181,6 +181,8 @@ void Placement::move_value(std::uint32_t value, NodeId shard) {
 
 std::vector<NodeId> Placement::owners_of_rows(const Users& users) const {
   const Column column = scheme_.column();
+  // Each row has a user id of its own.
+  if (column == Column::user_id && users.size() == owners_.size()) return owners_;
   std::vector<NodeId> owners(users.size());
   std::uint32_t row = 0;
   for (NodeId& each : owners) each = owner(users.value(row++, column));

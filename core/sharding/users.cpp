@@ -1,5 +1,7 @@
 #include "sharding/users.hpp"
 
+#include <algorithm>
+
 #include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "text/error.hpp"
@@ -22,10 +24,8 @@ constexpr Country all_countries[Users::countries] = {
     {"eu/es", "ES", 3},  {"eu/fr", "FR", 6}, {"eu/gb", "GB", 8}};
 
 std::string digits(std::uint64_t number, std::size_t width) {
-  std::string text;
-  for (; number > 0 || text.size() < width; number /= 10)
-    text.push_back(static_cast<char>('0' + number % 10));
-  return {text.rbegin(), text.rend()};
+  std::string text = std::to_string(number);
+  return text.insert(0, width - std::min(width, text.size()), '0');
 }
 
 // The day as a date, day 0 is 2024-01-01 (H. Hinnant, "chrono-compatible low-level date
@@ -98,6 +98,7 @@ std::uint32_t Users::values(Column column) const {
 }
 
 std::vector<std::size_t> Users::rows_of_values(Column column) const {
+  if (column == Column::user_id) return std::vector<std::size_t>(size(), 1);
   std::vector<std::size_t> rows(values(column));
   for (std::uint32_t row = 0; row < size(); ++row) ++rows[value(row, column)];
   return rows;

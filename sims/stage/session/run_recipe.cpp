@@ -18,14 +18,14 @@ std::string last_chosen_value(const RunRecipe& run, std::string_view id) {
 
 // An idle model's clock stands still, so the log doesn't show that the learner waited. Without the extra
 // wait, moves that followed each other would overlap under a slower setting.
-void run_both_until(Milliseconds at, Model& original, Model& replayed) {
+void run_both_until(Milliseconds at, Model& original, Timeline& replay) {
   constexpr Milliseconds longest_wait = 30s;
-  replayed.run(original.run(at - original.now()));
-  if (at > 0ms && !original.moving()) replayed.run(longest_wait);
+  replay.advance(original.run(at - original.now()));
+  if (at > 0ms && !original.moving()) replay.advance(longest_wait);
   // A link can have idle time.
   const Milliseconds idle = at - original.now();
   original.wait(idle);
-  replayed.wait(idle);
+  replay.wait_until(replay.now() + idle);
 }
 
 // Under other settings, the same message may have another number. Returns 0 if it isn't in flight.
@@ -61,31 +61,28 @@ void carry_settings(const RunRecipe& run, const Model& model, Carry which, Initi
   }
 }
 
-SkippedMoves replay_moves(const Sim& sim, const RunRecipe& original, RunRecipe& replay) {
+SkippedMoves replay_moves(const Sim& sim, const RunRecipe& original, Timeline& replay) {
   const auto before = sim.make_model(original.settings.seed);
-  const auto after = sim.make_model(replay.settings.seed);
   (void)original.settings.apply_to(*before);
-  (void)replay.settings.apply_to(*after);
+  const Model& after = replay.model();
   SkippedMoves skipped;
   for (const TimedCommand& move : original.moves) {
-    run_both_until(move.at, *before, *after);
+    run_both_until(move.at, *before, replay);
     // A script may have changed such a setting midway. The replay has one value throughout.
     if (!is_replaying_setting(before->controls().find(move.command.id))) {
       Command command = move.command;
       if (fault_of(command.id))
-        command.value = phrase({"m", counterpart_of(targeted_message(*before, command), *after)});
-      after->run(time_until_enabled(*after, command.id).value_or(0ms));
-      if (!validate_command(*after, command)) {
-        apply_command(*after, command);
-        replay.moves.push_back({after->now(), std::move(command), move.continues_gesture});
+        command.value = phrase({"m", counterpart_of(targeted_message(*before, command), after)});
+      replay.advance(time_until_enabled(after, command.id).value_or(0ms));
+      if (!validate_command(after, command)) {
+        replay.append(std::move(command), move.continues_gesture);
       } else if (skipped.count++ == 0) {
         skipped.first = history_label(*before, move.command);
       }
     }
     apply_command(*before, move.command);
   }
-  run_both_until(original.end, *before, *after);
-  replay.end = after->now();
+  run_both_until(original.end, *before, replay);
   return skipped;
 }
 

@@ -7,7 +7,7 @@
 
 #include "stage/model/sim.hpp"
 #include "stage/session/initial_settings.hpp"
-#include "stage/timeline/commands.hpp"
+#include "stage/timeline/timeline.hpp"
 
 namespace microsims {
 
@@ -33,8 +33,8 @@ struct SkippedMoves {
   std::string first{};  // as the history lists it
 };
 
-/// Makes the moves of `original` under the settings of `replay`, which must have no moves yet. A move waits
+/// Makes the moves of `original` in `replay`, a new run with other settings. A move waits
 /// for the sim to come to rest if the learner did.
-SkippedMoves replay_moves(const Sim& sim, const RunRecipe& original, RunRecipe& replay);
+SkippedMoves replay_moves(const Sim& sim, const RunRecipe& original, Timeline& replay);
 
 }  // namespace microsims

@@ -207,22 +207,28 @@ std::string SimulationView::replay_with(const Model& chosen) {
 
   RunRecipe next{run_.initial()};
   carry_settings(played, chosen, Carry::replaying_settings, next.settings);
-  const SkippedMoves skipped = replay_moves(run_.sim(), *replacement.original, next);
-  start_instead(next, std::move(replacement));
-  if (skipped.count == 0 && !has_actions(run_.model(), next.moves)) return {};
+  const SkippedMoves skipped = start_instead(next, std::move(replacement));
+  if (skipped.count == 0 && !has_actions(run_.model(), run_.timeline().past())) return {};
   return replay_notice(skipped);
 }
 
-void SimulationView::start_instead(RunRecipe& next, Replacement replacement) {
+SkippedMoves SimulationView::start_instead(RunRecipe& next, Replacement replacement) {
   // Once every value is back at the author's, Restore Defaults has nothing to restore.
   InitialSettings authors = run_.settings().for_simulation();
   if (spelled_out(run_.sim(), next.settings) == spelled_out(run_.sim(), authors))
     next.settings = std::move(authors);
   tasks_.leave(false);
   run_.start(next);
-  run_.timeline().advance(replacement.played_on);
+  SkippedMoves skipped;
+  if (replacement.original) {
+    skipped = replay_moves(run_.sim(), *replacement.original, run_.timeline());
+    run_.playback().after_restart();
+    run_.after_jump();
+    run_.timeline().advance(replacement.played_on);
+  }
   run_.playback().clear_stops();
   finish_replacement(std::move(replacement));
+  return skipped;
 }
 
 }  // namespace microsims

@@ -80,7 +80,7 @@ class SimulationView {
   // `chosen` is a model that has the learner's settings.
   RunRecipe empty_run_with(const Model& chosen) const;
   std::string replay_with(const Model& chosen);
-  void start_instead(RunRecipe& next, Replacement replacement);
+  SkippedMoves start_instead(RunRecipe& next, Replacement replacement);
   bool take_back_moves(std::size_t kept);
   bool take_back_replacement();
 
