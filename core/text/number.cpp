@@ -22,6 +22,13 @@ std::string with_point(std::uint64_t digits, int decimals) {
   return text;
 }
 
+// Powers of ten are exact up to 10^22. From 10^300 on, this takes two steps to avoid overflow.
+double times_power_of_ten(double value, int exponent) {
+  if (exponent < 0) return value / whole_power(10, -exponent);
+  if (exponent < 300) return value * whole_power(10, exponent);
+  return value * 1e300 * whole_power(10, exponent - 300);
+}
+
 }  // namespace
 
 std::string number_text(double value, int decimals) {
@@ -46,10 +53,7 @@ std::string significant_text(double value) {
   const double size = std::fabs(value);
   int exponent = static_cast<int>(std::floor(std::log10(size)));
   const int shift = significant - 1 - exponent;
-  // Powers of ten are exact up to 10^22. From 10^300 on, scale in two steps to avoid overflow.
-  double scaled = shift < 0     ? size / whole_power(10, -shift)
-                  : shift < 300 ? size * whole_power(10, shift)
-                                : size * 1e300 * whole_power(10, shift - 300);
+  double scaled = times_power_of_ten(size, shift);
   if (std::nearbyint(scaled) >= 1e12) scaled /= 10, ++exponent;
   auto digits = static_cast<std::uint64_t>(std::nearbyint(scaled));
   const bool plain = exponent >= -4 && exponent < significant;

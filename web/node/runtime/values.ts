@@ -199,7 +199,8 @@ export class Reader {
     };
     if (flags & FLAG.accessor) {
       const [getter, setter] = [GETTER, SETTER].map((offset) => this.read(descriptor + offset, true));
-      property.accessor = !getter ? 'Setter' : setter ? 'Getter/Setter' : 'Getter';
+      property.accessor = getter ? 'Getter' : 'Setter';
+      if (getter && setter) property.accessor = 'Getter/Setter';
     }
     return property;
   }
