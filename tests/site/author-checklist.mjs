@@ -1,7 +1,7 @@
 // A checklist of what the tools for MicroSim books look for in a sim's folder.
 
 import Ajv from 'ajv';
-import { METADATA } from '../../web/generator/site/metadata-schema.mjs';
+import { METADATA } from './metadata-schema.mjs';
 
 const isMetadata = new Ajv().compile(METADATA);
 
