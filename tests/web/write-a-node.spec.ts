@@ -487,17 +487,19 @@ test.describe('on a phone', () => {
     expect(await page.locator('.page').evaluate((each) => each.scrollHeight)).toBe(664);
   });
 
-  test('each tab has its whole label on one line', async ({ page }) => {
-    await page.setViewportSize({ width: 320, height: 568 });
-    await open(page, '?story=0');
-    await expect(tab(page, 'tab.hints')).toBeVisible();
-    const broken = await page.getByRole('tab').evaluateAll((tabs) =>
-      tabs.flatMap((each) => {
-        const label = document.createRange();
-        label.selectNodeContents(each);
-        return label.getClientRects().length > 1 || each.scrollWidth > each.clientWidth ? [each.textContent] : [];
-      }),
-    );
-    expect(broken).toEqual([]);
-  });
+  for (const language of ['en', 'de', 'es', 'zh']) {
+    test(`each tab has its whole label on one line: ${language}`, async ({ page }) => {
+      await page.setViewportSize({ width: 320, height: 568 });
+      await open(page, `?story=0&lang=${language}`);
+      await expect(page.locator('#hints-tab')).toBeVisible();
+      const broken = await page.getByRole('tab').evaluateAll((tabs) =>
+        tabs.flatMap((each) => {
+          const label = document.createRange();
+          label.selectNodeContents(each);
+          return label.getClientRects().length > 1 || each.scrollWidth > each.clientWidth ? [each.textContent] : [];
+        }),
+      );
+      expect(broken).toEqual([]);
+    });
+  }
 });
