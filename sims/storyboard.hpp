@@ -54,7 +54,7 @@ inline Bitmap draw_storyboard(Session& session, Still still) {
         const TaskWords words = task_words(session.tasks());
         const std::string line =
             without_markup(!words.note.empty()   ? words.note
-                           : !words.hint.empty() ? std::string{words.hint.view()}
+                           : !words.hint.empty() ? words.hint
                                                  : phrase({words.sentence, " ", words.task}));
         if (std::exchange(printed, line) != line) std::puts(phrase({id, ": ", line}).c_str());
       } while (session.tasks().is_performing() && session.tick(0.1));

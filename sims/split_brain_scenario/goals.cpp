@@ -1,4 +1,4 @@
-// The figure's goals: cause a split brain, prevent it, and then attack the cure.
+// The figure's goals: the specified experiment, and two of the story's tasks.
 
 #include "split_brain_scenario/goals.hpp"
 
@@ -23,7 +23,7 @@ bool can_write_early(const Outcome& outcome) {
   return outcome.awaits_writes && outcome.is_electing() && outcome.writes.size() < 2;
 }
 
-Status judge_split(const Attempt&, const SplitBrainScenario& model) {
+Status judge_split(const SplitBrainScenario& model) {
   const Outcome& outcome = model.outcome();
   const NamedValues names = {{"ann", texts::ann}, {"ben", texts::ben}};
   if (!outcome.settings.allows_two_leaders()) return miss(texts::goal_split_prevented);
@@ -36,53 +36,16 @@ Status judge_split(const Attempt&, const SplitBrainScenario& model) {
   return outcome.leaders.size() > 1 ? note(texts::goal_split_write, names) : Status{};
 }
 
-Status judge_prevention(const Attempt&, const SplitBrainScenario& model) {
-  const Outcome& outcome = model.outcome();
-  if (outcome.is_fresh && outcome.has_policy(Promotion::majority)) return note(texts::try_majority);
-  if (outcome.is_fresh && outcome.has_policy(Promotion::bully)) return note(texts::try_bully);
-  if (outcome.is_fresh && outcome.has_policy(Promotion::fencing)) return note(texts::try_fencing);
-  if (outcome.settings.allows_two_leaders()) {
-    const bool is_bully = outcome.has_policy(Promotion::bully);
-    if (outcome.journal.most_leaders > 1)
-      return miss(is_bully ? texts::goal_prevent_bully : texts::goal_prevent_timeout);
-  } else if (outcome.has_left_node_1_out) {
-    if (outcome.has_policy(Promotion::majority)) return won(texts::goal_prevent_voted);
-    const bool has_lost_write = outcome.stored_balance != outcome.correct_balance;
-    return won(has_lost_write ? texts::goal_prevent_lossy : texts::goal_prevent_fenced);
-  }
-  if (outcome.has_fenced_majority) return miss(texts::goal_prevent_backfired);
-  return outcome.is_split && !outcome.is_moving ? note(texts::goal_prevent_untested) : Status{};
-}
-
-// Only the links decide, because the overlap rules out a second leader whoever holds the crown.
-Status judge_rivals(const Attempt&, const SplitBrainScenario& model) {
-  const Outcome& outcome = model.outcome();
-  if (outcome.goal != Goal::rivals || outcome.is_fresh) return {};
-  for (const NodeId node : {1U, 0U}) {
-    const NodeState& state = outcome.nodes[node];
-    if (!state.lacks_majority) continue;
-    return note(texts::goal_rivals_short,
-                {{"node", node_name(node)}, {"count", 3 - state.reaches.size()}});
-  }
-  std::vector<NodeId> shared = outcome.all_nodes();
-  std::erase_if(shared, [&](NodeId node) { return !outcome.is_shared(node); });
-  if (shared.size() > 1) return note(texts::goal_rivals_shared, {{"nodes", names_of(shared)}});
-  if (outcome.leaders.size() > 1) return {};  // the older one is about to be deposed
-  return won(texts::goal_rivals_overlap, {{"node", names_of(shared)}});
-}
-
 }  // namespace
 
-const Goals& goals() {
-  static const Goals all{{
-      {.task = texts::goal_split_aim,
-       .judge = goal<judge_split>,
-       .first_move = [](const SplitBrainScenario&) { return std::string{"partition"}; }},
-      {.task = texts::goal_prevent_aim, .judge = goal<judge_prevention>},
-      {.task = texts::goal_rivals_aim,
-       .judge = goal<judge_rivals>,
-       .first_move = [](const SplitBrainScenario&) { return heal_id(1, 4); }},
-  }};
+const tasks::Goals& goals() {
+  static const tasks::Goals all{
+      .experiment = {.id = "goal-split",
+                     .title = texts::goal_split,
+                     .task = texts::goal_split_aim,
+                     .judge = [](const SplitBrainScenario& model) { return judge_split(model); },
+                     .first_move = "partition"},
+      .tasks = {"triple", "lose"}};
   return all;
 }
 

@@ -1,6 +1,6 @@
 # The code that all sims share, in layers: model (standard C++), draw (ImGui), raster, window (SDL2).
 microsims_glob(model_sources . text/*.cpp model/*.cpp protocol/*.cpp timeline/*.cpp story/*.cpp session/*.cpp narration/*.cpp
-               migrations/*.cpp)
+               migrations/*.cpp migrations/figures/*.cpp)
 add_library(stage-model STATIC ${model_sources})
 target_include_directories(stage-model PUBLIC "${PROJECT_SOURCE_DIR}/sims" "${generated}")
 target_link_libraries(stage-model PUBLIC core PRIVATE own-code)

@@ -264,8 +264,7 @@ TEST_CASE("The tests of Topology's scorecard fit both boards", "[all-sims][board
     for (const char* moves :
          {"test-latency", "replication=majority", "test-reads", "reads-see=stale", "test-conflicts",
           "conflicts=merge", "test-geography", "ben-in=new-york", "node-1=false",
-          "node-2=false,node-3=false", "goal-lose", "node-1=false", "goal-survive",
-          "replication=majority", "crash-two"}) {
+          "node-2=false,node-3=false"}) {
       play::perform(session, moves);
       REQUIRE_FALSE(session.advance(30));
       check.observe(session);

@@ -77,7 +77,28 @@ void Figure::tap(std::string_view target) {
 }
 
 void Figure::start_goal(int number) {
-  use(session_->model().goal_button(number).id);
+  append(moves_, {" [goal ", number, "]"});
+  session_->goals().start(static_cast<std::size_t>(number - 1));
+  if (session_->tasks().screen() == TaskPlayer::Screen::question)
+    session_->navigator().advance_story(session_->tasks().task().correct - 1);
+  look();
+}
+
+void Figure::leave_goal() {
+  moves_ += " [leave]";
+  session_->goals().leave();
+  look();
+}
+
+void Figure::attack() {
+  moves_ += " [attack]";
+  session_->navigator().act_in_task(&TaskPlayer::attack);
+  while (session_->tasks().is_performing()) REQUIRE_FALSE(session_->advance(1));
+  look();
+}
+
+tasks::Status Figure::verdict() const {
+  return session_->tasks().is_in_task() ? session_->tasks().status() : goals().status;
 }
 
 void Figure::wait(double seconds) {
@@ -111,10 +132,13 @@ void Figure::play_at_random(std::uint32_t seed, int moves) {
 
 void Figure::move_at_random(distributed::Generator& rng) {
   const auto one_in = [&rng](std::uint32_t n) { return distributed::uniform_below(rng, n) == 0; };
-  if (const GoalCard card = goals(); !card.goals.empty()) {
-    if (card.action && one_in(3)) return use(std::string{card.action->id});
-    if (changes_goals && card.started && one_in(20)) return use(Model::leave_goal);
-    if (changes_goals && one_in(8)) return use(std::string{any_one_of(card.goals, rng).button->id});
+  if (const TaskPlayer& player = session_->tasks(); player.is_in_task()) {
+    if (player.task().attack && one_in(3)) return attack();
+    const std::vector<Command> moves = moves_in(player.task(), session_->model());
+    if (moves.empty()) return;
+    const Command move = any_one_of(moves, rng);
+    if (!player.is_unaffordable(move.id)) (void)give(move);
+    return look();
   }
   const bool is_in_scene = !targets().empty() && one_in(3);
   const std::string id = is_in_scene ? any_one_of(targets(), rng).id : any_one_of(controls, rng);

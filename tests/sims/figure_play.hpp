@@ -20,7 +20,6 @@
 #include "play.hpp"
 #include "stage/draw/watched.hpp"
 #include "stage/raster/rasterizer.hpp"
-#include "stage/story/goal_card.hpp"
 
 namespace play {
 
@@ -42,8 +41,6 @@ class Figure {
   /// The controls that random play uses, at first the model's on the first screen. Add others, such
   /// as "clear-run" (the Reset button) or a setting, if the tally understands them.
   Ids controls;
-  /// Whether random play also starts and leaves goals.
-  bool changes_goals = true;
 
   // Moves. As in a page, one that has to wait for an animation finishes it first.
 
@@ -54,15 +51,18 @@ class Figure {
   void change(std::string_view setting);
   /// Activates one of targets(), which may refuse.
   void tap(std::string_view target);
-  /// Starts a goal, from 1.
+  /// Starts a goal, from 1. The second and third put their tasks on screen, and answer any prediction.
   void start_goal(int number);
+  void leave_goal();
+  /// Presses Test It in a task, and waits for the outcome.
+  void attack();
   /// Lets seconds of run time pass.
   void wait(double seconds);
   /// Waits until the model is idle, or for `long_enough` if it never is.
   void settle();
   /// Gives the invited command, and waits for its result.
   void accept_invitation();
-  /// Uses `controls`, targets and goals, at rest, during animations and twice in a row. Ends settled.
+  /// Uses `controls` or a task's own, and targets, at rest, during animations and twice in a row. Ends settled.
   void play_at_random(std::uint32_t seed, int moves);
 
   // What the reader sees. The cast's easing is skipped, and chips are shown.
@@ -71,8 +71,9 @@ class Figure {
   /// The status line.
   std::string said() const;
   microsims::GoalCard goals() const;
-  /// Whether the started goal is met right now.
-  bool has_won() const { return goals().status.kind == microsims::tasks::Status::Kind::won; }
+  /// What the started goal says about the run.
+  microsims::tasks::Status verdict() const;
+  bool has_won() const { return verdict().kind == microsims::tasks::Status::Kind::won; }
   std::optional<microsims::Command> invitation() const;
   /// The scene's text and pieces, in the order of drawing.
   const std::vector<microsims::Canvas::OccupiedArea>& drawn() const;

@@ -82,7 +82,7 @@ TEST_CASE("A larger frame never shows less of a figure", "[all-sims][frames]") {
       figure.use(commands);
       figure.settle();
       check_that_larger_shows_no_less(figure.session());
-      for (int goal = 1; goal <= Model::goal_count; ++goal) {
+      for (int goal = 1; goal <= static_cast<int>(tasks::Goals::count); ++goal) {
         figure.start_goal(goal);
         figure.settle();
         check_that_larger_shows_no_less(figure.session());

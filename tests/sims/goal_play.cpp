@@ -24,11 +24,13 @@ void check_goal(std::string_view sim, int number, const std::vector<std::string_
     INFO("goal " << number << ", seed " << seed);
     const ImVec2 size = seed <= drawn_goal_seeds ? laptop_figure : undrawn_figure;
     Figure figure{sim, "?seed=" + std::to_string(seed), size};
-    figure.changes_goals = false;
     const GoalPredicate is_met = prepare(figure);
     figure.check = [&, check_sentences = figure.check] {
-      if (figure.session().model().goal_number() != number) return;
-      INFO("verdict: " << figure.goals().status.sentence);
+      if (figure.goals().started != static_cast<std::size_t>(number - 1)) return;
+      // A task's first verdict stands, whatever the reader does afterward.
+      const microsims::TaskPlayer& player = figure.session().tasks();
+      if (player.is_in_task() && player.has_played_on()) return;
+      INFO("verdict: " << figure.verdict().sentence);
       REQUIRE(figure.has_won() == is_met());
       ++(figure.has_won() ? wins : other_verdicts);
       check_sentences();

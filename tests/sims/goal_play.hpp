@@ -2,10 +2,10 @@
 // Checks a goal's verdict against its words, under random play. A sim's test writes the words as a
 // predicate of its own, which doesn't call the goal's judge:
 //
-//   play::check_goal("quorum-calculator", 2, {"", "w=1,r=1"}, [](play::Figure& figure) {
+//   play::check_goal("quorum-calculator", 1, {"", "w=1,r=1"}, [](play::Figure& figure) {
 //     figure.controls.push_back("replica-1");
 //     figure.check = [&figure] { /* what the sentences name agrees with the state */ };
-//     return [&figure] { return has_read_stale_value(figure.session().model()); };
+//     return [&figure] { return has_read_it_back(figure.session().model()); };
 //   });
 //
 // GOAL_SEEDS=10000 plays more seeds. Only the first few are drawn after every move, so

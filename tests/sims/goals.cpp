@@ -1,6 +1,5 @@
 // What holds for every figure's goals. Each sim's own tests say how they are won and missed.
 
-#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
@@ -11,22 +10,19 @@
 #include "stage/session/link.hpp"
 #include "stage/session/link_format.hpp"
 #include "stage/text/markup.hpp"
+#include "task_walk.hpp"
 #include "tested_sims.hpp"
 
 using namespace microsims;
 
 namespace {
 
-// Each board as a book's column has it, at its tallest, and at its smallest.
-constexpr ImVec2 sizes[] = {play::laptop_figure, {1000, 760}, {600, 336},
-                            play::phone_figure,  {390, 560},  {335, 352}};
-
 template <typename Check>
 void for_each_goal(Check check) {
   for (const Sim* sim : tested_sims()) {
     if (!sim->is_specified) continue;
     REQUIRE(sim->goals);
-    for (int number = 1; number <= Model::goal_count; ++number) {
+    for (int number = 1; number <= static_cast<int>(tasks::Goals::count); ++number) {
       INFO(sim->id << ", goal " << number);
       check(*sim, number);
     }
@@ -35,23 +31,8 @@ void for_each_goal(Check check) {
 
 std::unique_ptr<Session> in_goal(const Sim& sim, int number) {
   auto session = play::open(sim, "");
-  play::press(*session, std::string{session->model().goal_button(number).id});
+  session->goals().start(static_cast<std::size_t>(number - 1));
   return session;
-}
-
-std::optional<Box> hand_in(const Scene& scene) {
-  for (const Canvas::OccupiedArea& area : scene.occupied_areas()) {
-    if (area.sign == Canvas::Sign::hand) return area.box;
-  }
-  return std::nullopt;
-}
-
-Canvas::Target invited_target(const Scene& scene) {
-  const auto& targets = scene.targets();
-  const auto found =
-      std::find_if(targets.begin(), targets.end(), [](const auto& each) { return each.has_hand; });
-  REQUIRE(found != targets.end());
-  return *found;
 }
 
 }  // namespace
@@ -77,34 +58,65 @@ TEST_CASE("Doing nothing meets no goal", "[all-sims][goals]") {
     const GoalCard card = Presenter{*session}.goals();
     CHECK(card.started == static_cast<std::size_t>(number - 1));
     CHECK_FALSE(card.status.is_final());
+    if (number > 1) CHECK_FALSE(session->tasks().status().is_final());
     for (const GoalCard::Entry& goal : card.goals) CHECK_FALSE(goal.is_done);
   });
 }
 
-TEST_CASE("Links and Reset keep a goal, and Undo takes its start back", "[all-sims][goals]") {
+TEST_CASE("Leaving a goal brings back the figure as it was, and the story keeps its place",
+          "[all-sims][goals]") {
   for_each_goal([](const Sim& sim, int number) {
-    const auto session = in_goal(sim, number);
-    CHECK(play::open(sim, play::link_to(*session))->model().goal_number() == number);
-    session->simulation().undo();
-    CHECK(session->model().goal_number() == 0);
-
-    const auto reset = in_goal(sim, number);
-    reset->clear_run();
-    CHECK(reset->model().goal_number() == number);
+    const auto session = play::open(sim, "");
+    distributed::Generator rng{static_cast<std::uint64_t>(number)};
+    for (int move = 0; move < 6; ++move) {
+      play::use_any(*session, rng);
+      REQUIRE_FALSE(session->advance(0.7));
+    }
+    const std::string link = play::link_to(*session);
+    const std::string progress = session->navigator().progress();
+    session->goals().start(static_cast<std::size_t>(number - 1));
+    CHECK(session->navigator().progress() == progress);
+    if (number > 1) play::use_any(*session, rng);
+    session->goals().leave();
+    CHECK(play::link_to(*session) == link);
+    CHECK(session->simulation().can_undo());
+    session->navigator().show_story();
+    CHECK(session->tasks().index() == 0);
+    CHECK(Presenter{*session}.goals().goals.empty());
   });
 }
 
-TEST_CASE("Starting a goal speaks its task, each time", "[all-sims][goals]") {
+TEST_CASE("A task is finished once, wherever it was played", "[all-sims][goals]") {
   for_each_goal([](const Sim& sim, int number) {
+    if (number == 1) return;
+    const auto index = static_cast<std::size_t>(number - 1);
+    const std::string_view id = sim.goals().tasks[index - 1];
+    const bool is_puzzle = sim.tasks().is_puzzle(sim.tasks().index_of(id));
+    const auto session = in_goal(sim, number);
+    REQUIRE(session->navigator().current_task() == id);
+    play::do_it_for_me(*session);
+    CHECK(Presenter{*session}.goals().goals[index].is_done != is_puzzle);
+
+    const auto later = play::open(sim, "");
+    REQUIRE(later->navigator().restore_progress(phrase({"1__", id, ".ds"}), false));
+    CHECK(Presenter{*later}.goals().goals[index].is_done);
+  });
+}
+
+TEST_CASE("Starting the first goal speaks its task, each time", "[all-sims][goals]") {
+  for_each_goal([](const Sim& sim, int number) {
+    if (number > 1) return;
     const auto session = play::open(sim, "");
     play::Listener listener{*session};
     for (int time = 0; time < 2; ++time) {
       listener.offers.clear();
-      play::press(*session, std::string{session->model().goal_button(number).id});
+      session->goals().start(0);
       listener.wait(10);
       REQUIRE_FALSE(listener.offers.empty());
       const std::string_view task = Presenter{*session}.goals().task.view();
       CHECK(listener.offers.front().find(task) != std::string::npos);
+      session->goals().leave();
+      listener.wait(10);
     }
   });
 }
@@ -119,11 +131,11 @@ TEST_CASE("A goal's words fit its card, and a tick is never taken back",
       CHECK(card.task.view().size() <= 120);
       CHECK(card.status.sentence.size() <= 120);
       CHECK(card.status.sentence == without_markup(card.status.sentence));
-      if (figure.has_won()) CHECK(card.goals[*card.started].is_done);
+      if (figure.has_won()) CHECK(card.goals[card.started.value_or(0)].is_done);
       for (const GoalCard::Entry& goal : card.goals) {
-        CHECK(goal.button->label.size() <= 32);
-        if (goal.is_done) ticked.insert(goal.button->id);
-        CHECK(goal.is_done == ticked.contains(goal.button->id));
+        CHECK(goal.title.view().size() <= 32);
+        if (goal.is_done) ticked.emplace(goal.id);
+        CHECK(goal.is_done == ticked.contains(std::string{goal.id}));
       }
     };
     figure.start_goal(number);
@@ -131,35 +143,17 @@ TEST_CASE("A goal's words fit its card, and a tick is never taken back",
   });
 }
 
-TEST_CASE("A goal's hand points at something that answers the first tap, on both boards",
+TEST_CASE("The first goal's hand points at a main button until the reader has moved",
           "[all-sims][goals]") {
   for_each_goal([](const Sim& sim, int number) {
+    if (number > 1) return;
     const auto session = in_goal(sim, number);
+    const Command move = Presenter{*session}.invitation().value_or(Command{});
+    REQUIRE(session->find(move.id));
+    CHECK(session->find(move.id)->is_main);
+    play::press(*session, move.id);
     REQUIRE_FALSE(session->advance(play::long_enough));
-    const std::optional<Command> move = Presenter{*session}.invitation();
-    // The page points at its own buttons and sliders.
-    if (!move || session->find(move->id)->is_main) return;
-    for (const ImVec2 size : sizes) {
-      INFO(size.x << " x " << size.y);
-      Watched watched{*session};
-      watched.options.size = size;
-      watched.frame();
-      watched.frame(10);
-      const Canvas::Target target = invited_target(watched.scene);
-      const std::optional<Box> hand = hand_in(watched.scene);
-      CHECK((hand && hand->overlaps(target.box)));
-
-      const std::vector<Command> given = watched.click(target.box.center());
-      if (target.kind == Canvas::Target::Kind::drag) {
-        CHECK(watched.scene.pointer(scene_pane).gestures.picked == target.id);
-      } else {
-        CHECK((given.size() == 1 && given.front() == *move));
-      }
-
-      watched.options.for_print = true;
-      watched.frame();
-      CHECK_FALSE(hand_in(watched.scene).has_value());
-    }
+    CHECK_FALSE(Presenter{*session}.invitation());
   });
 }
 
@@ -172,11 +166,11 @@ TEST_CASE("The specified experiment gets its verdict without Start, once", "[goa
     }
   };
   experiment();
-  CHECK_FALSE(figure.goals().verdict_of_free_play.empty());
+  CHECK(figure.has_won());
   figure.use("clear-run");
-  CHECK(figure.goals().verdict_of_free_play.empty());
+  CHECK_FALSE(figure.goals().started);
   experiment();
-  CHECK(figure.goals().verdict_of_free_play.empty());
+  CHECK_FALSE(figure.goals().started);
   CHECK(figure.goals().next == 1U);
 }
 
@@ -185,12 +179,15 @@ TEST_CASE("Reset makes a figure's run short enough to share again", "[all-sims][
     if (number > 1) return;
     const auto session = play::open(sim, "");
     std::string query;
-    for (std::size_t move = 0; move <= max_link_commands; ++move)
-      play::press(*session, std::string{session->model().goal_button(number).id});
+    const std::string button{sim.goals().experiment.first_move};
+    for (std::size_t moves = 0; moves <= max_link_commands; moves += 2) {
+      play::press(*session, button);
+      if (!session->find(clear_run_command)) REQUIRE_FALSE(session->advance(play::long_enough));
+      play::press(*session, session->find(clear_run_command) ? clear_run_command : button);
+    }
     REQUIRE(moment_query(*session, query));
     session->clear_run();
     CHECK_FALSE(moment_query(*session, query));
-    CHECK(session->model().goal_number() == number);
   });
 }
 

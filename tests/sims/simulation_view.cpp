@@ -132,8 +132,6 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
         play::use_any(*session, rng);
         REQUIRE_FALSE(session->advance(0.5));
       }
-      // In a goal, Reset starts the goal again (goals.cpp).
-      if (session->model().goal_number() > 0) play::press(*session, Model::leave_goal);
       INFO(sim->id << play::link_to(*session));
       const auto settings = setting_values(*session);
       session->playback().set_speed(2);

@@ -53,7 +53,7 @@ std::size_t characters_in(std::string_view sentence) {
 void check_words_on_screen(const Session& session) {
   const TaskWords words = task_words(session.tasks());
   // In a small layout, a note or a hint takes the place of the setup.
-  const std::string_view remark = words.note.empty() ? words.hint.view() : words.note;
+  const std::string_view remark = words.note.empty() ? words.hint : words.note;
   const std::string all =
       phrase({words.explanation, remark.empty() ? words.sentence : remark, " ", words.task});
   INFO(all);
@@ -71,7 +71,9 @@ TEST_CASE("A story has steps, predictions and puzzles", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
     const tasks::Story& story = sim->tasks();
     INFO(sim->id);
-    CHECK((story.steps.size() <= 6 && story.puzzles.size() <= 3));
+    CHECK((story.steps.size() <= 6 &&
+           std::count_if(story.puzzles.begin(), story.puzzles.end(),
+                         [](const auto& puzzle) { return !puzzle.is_bonus; }) <= 3));
     // A sim with an editor opens with a question about a program, and its last step is its puzzle.
     const bool has_editor = sim->make_editor != nullptr;
     CHECK(story.puzzles.empty() == has_editor);
@@ -91,8 +93,12 @@ TEST_CASE("A story has steps, predictions and puzzles", "[all-sims][tasks]") {
       CHECK(texts.task.empty() == task.controls.empty());
       CHECK(texts.question.empty() != task.asks());
       CHECK(texts.budget.empty() == (task.budget.most == 0));
-      CHECK((task.depth > 0) == story.is_puzzle(i));
-      for (const Text hint : texts.hints) CHECK(hint.empty() != story.is_puzzle(i));
+      // A step that is a figure's goal has to be won by thinking too.
+      const bool is_goal = sim->goals && std::count(sim->goals().tasks.begin(),
+                                                    sim->goals().tasks.end(), task.texts.id) > 0;
+      const bool is_challenge = story.is_puzzle(i) || is_goal;
+      CHECK((task.depth > 0) == is_challenge);
+      for (const Text hint : texts.hints) CHECK(hint.empty() != is_challenge);
       predictions += task.asks();
       for (std::size_t answer = 0; answer < texts.answers.size(); ++answer) {
         const bool is_wrong = !texts.answers[answer].empty() && answer + 1 != task.correct;
@@ -392,10 +398,10 @@ TEST_CASE("The hand points only at a move that a step offers", "[all-sims][tasks
 TEST_CASE("The recap can picture each task, and only a task", "[all-sims][tasks]") {
   const Still still{.width = 640, .pixel_ratio = 0.5f, .scene_height = 360};
   for (const Sim* sim : tested_sims()) {
-    CHECK_FALSE(render_solved_task(*sim, 1, "end", still));
+    CHECK_FALSE(render_solved_task(*sim, PageSettings{*sim, {1}, 1}, "end", still));
     for (const std::string_view id : Session{*sim, 1}.navigator().task_ids()) {
       INFO(sim->id << ", " << id);
-      const auto picture = render_solved_task(*sim, 1, id, still);
+      const auto picture = render_solved_task(*sim, PageSettings{*sim, {1}, 1}, id, still);
       REQUIRE(picture);
       CHECK((picture->width == 320 && picture->height == 180));
       CHECK(std::set(picture->pixels.begin(), picture->pixels.end()).size() > 20);

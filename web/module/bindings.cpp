@@ -141,9 +141,10 @@ std::vector<std::string> unmade_moves() {
   return moves;
 }
 
-void begin_opening(const std::string& query, bool trusts_program) {
+void begin_opening(const std::string& query, const std::string& book, bool trusts_program) {
   start(SessionBuilder::seed_of(query));
-  opening.emplace(*session).begin(query, {.is_page = true, .trusts_program = trusts_program});
+  opening.emplace(*session).begin(
+      query, {.is_page = true, .trusts_program = trusts_program, .book = book});
 }
 
 /// Returns the progress, which is 1 once nothing is left to play.
@@ -151,7 +152,7 @@ double continue_opening() {
   return opening->play_slice() ? opening->progress() : 1;
 }
 
-/// Returns the members of an OpenedUrl, and the moves that couldn't be made.
+/// Returns the members of an OpenedUrl, the author's example, and the moves that couldn't be made.
 std::string finish_opening() {
   // Indexed by UrlWarning::Kind.
   constexpr const char* kinds[] = {"general", "ignored", "bad_comma", "bad_progress"};
@@ -160,6 +161,7 @@ std::string finish_opening() {
   json.object([&] {
     json.member("query", opened.query);
     json.member("settings", opened.settings);
+    json.member("example", session->run().settings().example());
     json.member("unmadeMoves", unmade_moves());
     json.key("warnings").array([&] {
       for (const UrlWarning& warning : opened.warnings) {
@@ -571,6 +573,16 @@ void set_view(const std::string& view) {
   wake_after_command();
 }
 
+void start_goal(unsigned index) {
+  session->goals().start(index);
+  wake_after_command();
+}
+
+void leave_goal() {
+  session->goals().leave();
+  wake_after_command();
+}
+
 void open_recap() {
   session->navigator().show_recap();
   wake_after_command();
@@ -675,7 +687,7 @@ val render_task_picture(const std::string& id, int width, int height, float pixe
   };
   if (!fits(width) || !fits(height)) return val::null();
   const auto still = render_solved_task(
-      session->sim(), session->run().settings().story_seed(), id,
+      session->sim(), session->run().settings(), id,
       {.width = width, .pixel_ratio = pixel_ratio, .dark = dark, .scene_height = height});
   if (!still) return val::null();
   return val::take_ownership(copy_pixels(still->pixels.data(), still->width, still->height));
@@ -779,6 +791,8 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("openTask", &open_task);
   function("loadTask", &load_task);
   function("setView", &set_view);
+  function("startGoal", &start_goal);
+  function("leaveGoal", &leave_goal);
   function("openRecap", &open_recap);
   function("actInTask", &act_in_task);
   function("progress", &progress);

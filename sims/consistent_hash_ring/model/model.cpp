@@ -72,9 +72,6 @@ void ConsistentHashRing::declare() {
   controls_.button("rejoin-node", texts::rejoin, MarkKind::heal, [this] { join_at_hash(spare()); })
       .shown(Shown::never)
       .when([this] { return can_add(); }, texts::ring_is_full);
-  declare_goals({{{"goal-join", texts::goal_join},
-                  {"goal-balance", texts::goal_balance},
-                  {"goal-survive", texts::goal_survive}}});
 }
 
 void ConsistentHashRing::declare_figure() {
@@ -198,27 +195,6 @@ void ConsistentHashRing::declare_placement(NodeId node, unsigned token) {
               choose)
       .shown(Shown::in_scene)
       .when(can_place, texts::no_such_position);
-}
-
-void ConsistentHashRing::enter_goal() {
-  if (goal() == Goal::none) {
-    forget_change();  // it may have been counted in keys that the ring no longer shows
-    return;
-  }
-  outcome_.has_dropped_options = false;
-  if (goal() == Goal::join) {
-    settings_.nodes = starting_nodes_;
-    settings_.followed_key = 0;
-    restart();
-    return;
-  }
-  outcome_.has_dropped_options = settings_.has_limit() || settings_.replicas() > 1;
-  settings_ = {.vnodes = goal() == Goal::balance ? 1 : 2,
-               .nodes = goal_nodes,
-               .keys = settings_.keys,
-               .positions = settings_.positions};
-  slider_chose_sample_ = false;
-  restart_with(goal() == Goal::balance ? bunched_in_threes : nearly_safe);
 }
 
 void ConsistentHashRing::restart() {

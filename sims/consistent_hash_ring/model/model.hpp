@@ -103,7 +103,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   // The figure's goals.
 
-  Goal goal() const { return static_cast<Goal>(goal_number()); }
+  Goal goal() const { return Goal::none; }
   /// Whether the goal is about the sample, which then takes the place of the labeled keys.
   bool is_load_goal() const { return goal() == Goal::balance || goal() == Goal::survive; }
   /// The most that such a goal lets a node have.
@@ -148,7 +148,6 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
  protected:
   void declare() override;
   void simulate(Milliseconds time) override;
-  void enter_goal() override;
 
  private:
   void declare_figure();

@@ -34,9 +34,6 @@ void GossipProtocolSpread::declare() {
   declare_scene_controls();
   declare_sources();
   declare_crashes();
-  declare_goals({{{"goal-spread", texts::goal_spread},
-                  {"goal-scale", texts::goal_scale},
-                  {"goal-stop", texts::goal_stop}}});
 }
 
 Control& GossipProtocolSpread::unless_goal_sets(Control& setting) {
@@ -128,25 +125,6 @@ void GossipProtocolSpread::reset_scene() {
   clear_run();
   measurements_.forget_trials();
   update_theory();
-}
-
-// Trying a goal again keeps its earlier runs for comparison.
-void GossipProtocolSpread::enter_goal() {
-  const Goal previous = outcome_.goal;
-  const bool had_goal_settings = outcome_.has_goal_settings();
-  outcome_.goal = static_cast<Goal>(goal_number());
-  if (outcome_.goal == previous || !(had_goal_settings || outcome_.has_goal_settings())) {
-    if (outcome_.goal != Goal::none) clear_run();
-    return;
-  }
-  if (!had_goal_settings) outcome_.readers_settings = settings();
-  Settings next = outcome_.readers_settings.for_goal(outcome_.goal);
-  next.fanout = settings().fanout;
-  next.is_automatic = settings().is_automatic;
-  next.round_seconds = settings().round_seconds;
-  next.threshold = settings().threshold;
-  outcome_.settings = next;
-  reset_scene();
 }
 
 // Makes every node uninformed again, and keeps the results.

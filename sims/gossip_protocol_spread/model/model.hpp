@@ -50,7 +50,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void declare() override;
   void simulate(Milliseconds time) override;
   void reset_scene() override;
-  void enter_goal() override;
 
  private:
   void declare_main_controls();

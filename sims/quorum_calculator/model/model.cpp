@@ -36,9 +36,6 @@ void QuorumCalculator::declare() {
   declare_requests_by_hand();
   declare_experiments();
   declare_crashes();
-  declare_goals({{{"goal-read-back", texts::goal_read_back},
-                  {"goal-old-price", texts::goal_old_price},
-                  {"goal-survive", texts::goal_survive}}});
 }
 
 void QuorumCalculator::declare_quorum() {
@@ -185,22 +182,6 @@ void QuorumCalculator::reset_scene() {
       protocol_.set_up(node, true);
   });
   record_.end_all(Delivery::lost, now());
-}
-
-// A goal keeps N, W and R. The one that is about choosing them starts far from every answer.
-void QuorumCalculator::enter_goal() {
-  if (goal() == Goal::survive) settings_.quorum = {quorum().n, quorum().n, 1};
-  if (goal() != Goal::none) {
-    act([this] {
-      for (int node = 0; node < most_replicas; ++node) protocol_.set_up(node, true);
-    });
-    reset_scene();
-  }
-  if (goal() == Goal::old_price) {
-    write(quorum().w);
-    begin_request();
-  }
-  act([this] { note_event(goal() == Goal::none ? Event::none : Event::goal_start); });
 }
 
 void QuorumCalculator::set_down(int node, bool is_down) {

@@ -41,7 +41,7 @@ class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
 
   const Settings& settings() const { return settings_; }
   const distributed::Quorum& quorum() const { return settings_.quorum; }
-  Goal goal() const { return static_cast<Goal>(goal_number()); }
+  Goal goal() const { return Goal::none; }
   const Outcome& outcome() const { return outcome_; }
   /// For drawing the messages in flight. Everything else is in outcome().
   const Store& store() const { return protocol_; }
@@ -67,7 +67,6 @@ class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
   int lane_of(NodeId node, NodeId other) const override;
   void record_new_events(Milliseconds at) override;
   void reset_scene() override;
-  void enter_goal() override;
 
  private:
   void declare_quorum();

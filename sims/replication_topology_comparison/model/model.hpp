@@ -76,7 +76,7 @@ class ReplicationTopologyComparison
   bool has_acknowledged(Topology topology) const {
     return has_acknowledged_[static_cast<std::size_t>(topology)];
   }
-  TopologyGoal goal() const { return static_cast<TopologyGoal>(goal_number()); }
+  TopologyGoal goal() const { return TopologyGoal::none; }
   Drill drill() const { return trial_ ? trial_->drill : Drill::none; }
   /// Whether the third goal has yet to crash this node.
   bool is_doomed(NodeId node) const;
@@ -117,7 +117,6 @@ class ReplicationTopologyComparison
  protected:
   void reset_scene() override;
   void declare() override;
-  void enter_goal() override;
   void record_new_events(Milliseconds at) override;
 
  private:

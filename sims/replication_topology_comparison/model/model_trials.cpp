@@ -34,9 +34,6 @@ void ReplicationTopologyComparison::declare_trials() {
   const std::string city = fill(texts::switch_geography, {{"name", texts::ben}});
   make_switch(controls_.choice("ben-in", city, ben_in_, texts::cities), TrialKind::geography);
 
-  declare_goals({{{"goal-compare", texts::goal_compare},
-                  {"goal-lose", texts::goal_lose},
-                  {"goal-survive", texts::goal_survive}}});
   controls_
       .button("crash-two", texts::crash_two, MarkKind::cut,
               [this] { act([this] { trial_->is_crash_due = true; }); })
@@ -55,15 +52,6 @@ void ReplicationTopologyComparison::declare_trials() {
     leave_trial();
   };
   controls_.choice("test", texts::test, std::move(tests), chosen, choose).shown(Shown::never);
-}
-
-void ReplicationTopologyComparison::enter_goal() {
-  has_acknowledged_.reset();
-  // The third goal ends with a mode in which the second can't be won.
-  if (goal() == TopologyGoal::lose && rules_.replication >= Replication::majority)
-    rules_.replication = Replication::asynchronous;
-  if (has_drill_goal()) return start_drill();
-  if (goal() == TopologyGoal::compare || drill() != Drill::none) use_clusters(world_, rules_, {});
 }
 
 ReplicationTopologyComparison::Health ReplicationTopologyComparison::health() const {

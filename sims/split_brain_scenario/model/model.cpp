@@ -36,9 +36,6 @@ void SplitBrainScenario::declare() {
   declare_settings();
   declare_links();
   declare_writes();
-  declare_goals({{{"goal-split", texts::goal_split},
-                  {"goal-prevent", texts::goal_prevent},
-                  {"goal-rivals", texts::goal_rivals}}});
   // Reset keeps the model, so that the ten seconds pass in real time only once.
   const auto clear_run = [this] {
     settings_.manual_balance = settings_.account.balance;
@@ -86,23 +83,6 @@ void SplitBrainScenario::declare_settings() {
     });
   }
   setting(controls_.toggle("by-hand", texts::by_hand, settings_.by_hand), Shown::in_settings);
-}
-
-// Free play continues from a goal's scene, unless that lacks Ann, Ben and some of the links.
-void SplitBrainScenario::enter_goal() {
-  if (goal() == Goal::none && !run_.has_rivals) return;
-  if (run_.has_rivals) settings_ = settings_before_goal_;
-  settings_.manual_balance = settings_.account.balance;
-  settings_before_goal_ = settings_;
-  const bool needs_other_policy = goal() == Goal::split && !settings_.allows_two_leaders();
-  if (needs_other_policy) settings_.promotion = Promotion::timeout_only;
-  if (goal() == Goal::rivals) {
-    settings_.promotion = Promotion::majority;
-    settings_.size = Settings::Size::five;
-    settings_.by_hand = false;
-  }
-  reset_scene();
-  run_.journal.has_changed_policy = needs_other_policy;
 }
 
 LogCluster SplitBrainScenario::cluster_of(const Settings& settings, distributed::Generator rng) {

@@ -39,7 +39,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   explicit SplitBrainScenario(std::uint64_t seed);
 
   const Settings& settings() const { return settings_; }
-  Goal goal() const { return static_cast<Goal>(goal_number()); }
+  Goal goal() const { return Goal::none; }
   /// Valid until the model changes.
   const Outcome& outcome() const;
   /// How every policy handles the chosen partition, which must have a node on each side.
@@ -61,7 +61,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
  protected:
   void declare() override;
   void reset_scene() override { start_over(rng_.split()); }
-  void enter_goal() override;
   Time next_event_time() const override;
   void record_messages() override;
   int lane_of(NodeId node, NodeId other) const override;

@@ -1,34 +1,36 @@
 #pragma once
-// A figure's three goals: the specified experiment, and two that build on it. A goal is played in the
-// Simulation view's own run, and starting one is a move, so links, rewinding and Undo need nothing more.
+// A figure's three goals. The first is the specified experiment, which is judged on the figure's own run.
+// The other two are tasks of the sim's story (task.hpp), named by their ids:
 //
-// The model declares their ids and titles (Model::declare_goals()), and sets the scene up for each. The sim's
-// goals.cpp says what they ask for, in the same order:
-//
-//   {.task = texts::goal_old_price_aim,
-//    .judge = goal<old_price_goal>,
-//    .first_move = [](const QuorumCalculator&) { return std::string{"simulate-write"}; }}
+//   {.experiment = {.id = "goal-read-back",
+//                   .title = texts::goal_read_back,
+//                   .task = texts::goal_read_back_aim,
+//                   .judge = [](const QuorumCalculator& model) { return judge_read_back(model); }},
+//    .tasks = {"survive", "rewind"}}
 
 #include <array>
-#include <string>
 #include <string_view>
 
-#include "stage/model/model.hpp"
 #include "stage/model/task.hpp"
 
 namespace microsims::tasks {
 
-struct Goal {
+struct Experiment {
+  const char* id;  // its tick is stored under this, so no task may have it
+  Text title;
   Text task;  // the goal, never the method
-  /// Gets the marks since the goal was started. Only a win's tick is remembered, so the status must be true of
-  /// the scene as it is now. The first goal's judge also watches free play, and gives its verdict there once.
-  ModelFunction<Status, const Attempt&> judge;
-  /// Where the hand points until the reader has moved, as "id" or "id=value". It must not be an answer.
-  ModelFunction<std::string> first_move{};
-  /// A button of the model that the goal's card shows while it is enabled.
-  std::string_view action{};
+  /// It also watches free play. Only a win's tick is remembered, so the status must be true of the scene
+  /// as it is now.
+  ModelFunction<Status> judge;
+  /// The button that the hand points at until the reader has moved.
+  std::string_view first_move{};
 };
 
-using Goals = std::array<Goal, Model::goal_count>;
+struct Goals {
+  static constexpr std::size_t count = 3;
+
+  Experiment experiment;
+  std::array<std::string_view, count - 1> tasks;
+};
 
 }  // namespace microsims::tasks

@@ -29,28 +29,6 @@ void Model::record_command(std::string_view id, const std::optional<Value>& valu
                   control ? control->current_mark_kind() : MarkKind::act);
 }
 
-void Model::declare_goals(const std::array<Named, goal_count>& goals) {
-  first_goal_button_ = controls_.all().size();
-  int number = 0;
-  for (const Named& goal : goals) {
-    ++number;
-    controls_.button(goal.id, goal.label, [this, number] { set_goal(number); }).shown(Shown::never);
-  }
-  controls_.button(leave_goal, stage_texts::goal_leave, [this] { set_goal(0); })
-      .shown(Shown::never)
-      .when([this] { return goal_number_ > 0; }, stage_texts::goal_none_started);
-}
-
-const Control& Model::goal_button(int number) const {
-  return controls_.all()[first_goal_button_ + static_cast<std::size_t>(number - 1)];
-}
-
-void Model::set_goal(int number) {
-  goal_number_ = number;
-  enter_goal();
-  marks_before_goal_ = record_.total_marks();
-}
-
 std::string Model::description_of(const Message& message) const {
   const auto all_lanes = lanes();
   const auto kinds = message_kinds();

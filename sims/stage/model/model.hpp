@@ -19,11 +19,9 @@
 //     void simulate(Milliseconds time) override { left_ -= time; }
 //   };
 
-#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -93,16 +91,9 @@ class Model {
   /// something important happens. This changes only how fast the run is shown, not its results.
   virtual double time_scale() const { return 1; }
 
-  // For figures: their goals (goal.hpp).
-
-  static constexpr int goal_count = 3;
-  static constexpr std::string_view leave_goal = "leave-goal";
-  /// The goal that the reader has started, from 1. 0 in free play.
-  int goal_number() const { return goal_number_; }
-  /// The button that starts a goal, or starts it again.
-  const Control& goal_button(int number) const;
-  /// The marks since a goal was last started or left.
-  std::span<const Mark> marks_in_goal() const { return record_.marks_since(marks_before_goal_); }
+  /// Whether the time that passes now is a run that the reader is watching or may act in, rather than
+  /// the animation of their last move. A press on a disabled control finishes only an animation.
+  virtual bool is_playing_run() const { return false; }
 
   // For sims that show messages: the senders and receivers, and the message types.
 
@@ -132,11 +123,7 @@ class Model {
  protected:
   Model() = default;
   /// Copies everything but the controls, which point into the original. copy() declares them again.
-  Model(const Model& other)
-      : record_(other.record_),
-        now_(other.now_),
-        goal_number_(other.goal_number_),
-        marks_before_goal_(other.marks_before_goal_) {}
+  Model(const Model& other) : record_(other.record_), now_(other.now_) {}
 
   /// Declares the controls. Called once by the concrete class's constructor and once for each copy.
   virtual void declare() = 0;
@@ -149,22 +136,11 @@ class Model {
   /// widget, a script or a URL. Discard whatever depended on the old value.
   virtual void reset_scene() {}
 
-  /// Declares a hidden button for each goal, with this id and title, and one that leaves it.
-  void declare_goals(const std::array<Named, goal_count>& goals);
-  /// Called when the reader has started a goal, started it again or left it, in any state. goal_number() is
-  /// the new one. Set the scene up for it.
-  virtual void enter_goal() {}
-
   Controls controls_{[this] { reset_scene(); }};
   Record record_;
 
  private:
-  void set_goal(int number);
-
   Milliseconds now_ = 0ms;
-  int goal_number_ = 0;
-  std::size_t marks_before_goal_ = 0;
-  std::size_t first_goal_button_ = 0;  // its index in controls_
 };
 
 /// Implements copy() for a concrete model M, which derives from ModelOf<M> (the CRTP idiom). `Base`

@@ -19,7 +19,7 @@ class View;
 class EditorState;
 struct Box;
 namespace tasks {
-struct Goal;
+struct Goals;
 struct Story;
 }  // namespace tasks
 
@@ -72,7 +72,7 @@ struct Sim {
   /// which is laid out as a figure: the scene, the status line and the specified controls.
   bool is_specified = false;
   /// A figure's goals.
-  const std::array<tasks::Goal, Model::goal_count>& (*goals)() = nullptr;
+  const tasks::Goals& (*goals)() = nullptr;
   /// Returns what the Simulation view of any other sim suggests trying.
   std::array<Text, 3> (*things_to_try)() = nullptr;
   /// The modes in which those things are possible, as in "by-hand=false&item=none,in-stock". They aren't

@@ -27,6 +27,12 @@ int Attempt::count(std::string_view ids) const {
   return found;
 }
 
+std::size_t Story::index_of(std::string_view id) const {
+  std::size_t index = 0;
+  while (index < size() && (*this)[index].texts.id != id) ++index;
+  return index;
+}
+
 Status Story::judge(std::size_t index, const Attempt& attempt, const Model& model) const {
   const Task& task = (*this)[index];
   if (!is_puzzle(index)) return task.goal(attempt, model);

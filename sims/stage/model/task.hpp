@@ -114,8 +114,8 @@ struct Budget {
 struct Task {
   Texts texts;
 
-  // The starting state: the sim's defaults, then `settings`, then `start`. The first step has no
-  // seed and no start, and a URL's settings take the place of the defaults there.
+  // The starting state: the sim's defaults, then Story::authors_example, then `settings`, then `start`.
+  // The first step has no seed and no start.
   std::string_view settings{};  // "n=3&w=2"
   std::uint32_t seed = 0;       // 0 for the page's
   std::string_view start{};
@@ -149,6 +149,9 @@ struct Task {
   /// How many moves the tests search. They let the model run for up to `pace` after each.
   int depth = 0;
   Milliseconds pace = 60s;
+  /// A puzzle that was added after scores had been stored. It can be solved and assigned like any other,
+  /// but `score=puzzles` leaves it out, so that those scores keep their meaning.
+  bool is_bonus = false;
 
   Sentences sentences() const { return texts.sentences(); }
   bool asks() const { return correct > 0; }
@@ -167,8 +170,11 @@ struct Recap {
 struct Story {
   std::vector<Task> steps, puzzles;
   Recap recap;
-  /// Fills in the placeholders of a setup or a task.
+  /// Fills in the placeholders of a setup, a task, a question, an answer, an explanation, a hint or a reason.
   ModelFunction<std::string, Text> fill{};
+  /// The settings that are only amounts or names: "balance,deposit". Every task takes these from the
+  /// page's author, so it must be winnable, and its sentences true, with any of their values.
+  std::string_view authors_example{};
   /// The controls that can't affect a goal, such as a chart's settings. A puzzle doesn't lock them.
   std::string_view unrelated_controls{};
   /// The panel's controls that the scene draws during a task, so the page needn't repeat them.
@@ -180,6 +186,8 @@ struct Story {
     return is_puzzle(index) ? puzzles[index - steps.size()] : steps[index];
   }
   bool is_puzzle(std::size_t index) const { return index >= steps.size(); }
+  /// size() if no task has this id.
+  std::size_t index_of(std::string_view id) const;
 
   /// Whether solving it by hand earns a point. In a story without puzzles, the last step does.
   bool is_scored(std::size_t index) const { return is_puzzle(index) || index + 1 == size(); }

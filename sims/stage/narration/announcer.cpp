@@ -88,10 +88,9 @@ bool is_browsing_run(const Session& session) {
 std::string goal_news(const GoalCard& card) {
   std::string next;
   if (card.next)
-    next = fill(stage_texts::goal_next_spoken, {{"title", card.goals[*card.next].button->label}});
-  const bool has_won = card.status.kind == tasks::Status::Kind::won;
-  const std::string& verdict = has_won ? card.status.sentence : card.verdict_of_free_play;
-  if (!verdict.empty()) return joined(joined(as_sentence(stage_texts::goal_met), verdict), next);
+    next = fill(stage_texts::goal_next_spoken, {{"title", card.goals[*card.next].title}});
+  if (card.status.kind == tasks::Status::Kind::won)
+    return joined(joined(as_sentence(stage_texts::goal_met), card.status.sentence), next);
   if (!card.started) return next;
   if (!card.status.sentence.empty()) return card.status.sentence;
   return fill(stage_texts::goal_spoken, {{"task", card.task}});
@@ -199,12 +198,6 @@ std::string Announcer::speak_offer(bool shows_goals) {
 void Announcer::note_commands(std::span<const Mark> marks) {
   for (const Mark& mark : marks) {
     if (!mark.command || mark.value) continue;
-    // A goal answers with its task, even if the one before was the same.
-    const int goal = session_->model().goal_number();
-    if (goal > 0 && mark.id == session_->model().goal_button(goal).id) {
-      announced_offer_.clear();
-      continue;
-    }
     const bool is_shown = session_->page().panel() == Panel::experiments ||
                           session_->find(mark.id)->place != ControlPlace::explore;
     if (is_shown) press_needs_announcement_ = true;

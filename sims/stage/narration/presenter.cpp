@@ -46,12 +46,8 @@ StatusLine Presenter::status_line() const {
 }
 
 GoalCard Presenter::goals() const {
-  if (!session_.simulation().is_on_screen() || !session_.page().offers_everything()) return {};
-  // A link may have started a goal, which the reader must be able to leave.
-  if (!session_.page().shows_goals() && session_.model().goal_number() == 0) return {};
-  GoalCard card = goal_card(session_.sim(), session_.model(), session_.tasks().record());
-  card.verdict_of_free_play = session_.navigator().verdict_of_free_play();
-  return card;
+  const PageState& page = session_.page();
+  return page.shows_goals() && page.offers_everything() ? session_.goals().card() : GoalCard{};
 }
 
 std::optional<Command> Presenter::invitation() const {

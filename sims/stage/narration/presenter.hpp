@@ -8,7 +8,6 @@
 #include <string>
 
 #include "stage/session/session.hpp"
-#include "stage/story/goal_card.hpp"
 
 namespace microsims {
 

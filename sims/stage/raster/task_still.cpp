@@ -7,9 +7,10 @@
 
 namespace microsims {
 
-std::optional<Bitmap> render_solved_task(const Sim& sim, std::uint32_t seed, std::string_view id,
-                                         const Still& still) {
-  Session session{sim, seed};
+std::optional<Bitmap> render_solved_task(const Sim& sim, const PageSettings& settings,
+                                         std::string_view id, const Still& still) {
+  Session session{sim, settings.story_seed()};
+  session.run().use_page_settings(settings);
   if (!sim.tasks || session.navigator().open_task(id)) return std::nullopt;
   if (session.tasks().task().asks()) session.navigator().advance_story();
   session.navigator().act_in_task(&TaskPlayer::show_solution);

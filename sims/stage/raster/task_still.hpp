@@ -10,8 +10,8 @@
 namespace microsims {
 
 /// Plays the task's solution in a session of its own. The scene is Still::width wide and
-/// Still::scene_height high. Returns nullopt if the sim has no such hands-on task.
-std::optional<Bitmap> render_solved_task(const Sim& sim, std::uint32_t seed, std::string_view id,
-                                         const Still& still);
+/// Still::scene_height high. Returns nullopt if the sim has no such task.
+std::optional<Bitmap> render_solved_task(const Sim& sim, const PageSettings& settings,
+                                         std::string_view id, const Still& still);
 
 }  // namespace microsims

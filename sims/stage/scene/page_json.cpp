@@ -147,20 +147,19 @@ void write_goals(Json& json, const GoalCard& card) {
   constexpr const char* states[] = {"open", "open", "missed", "lost", "won"};
   json.key("goals").object([&] {
     json.objects("all", card.goals, [&](const GoalCard::Entry& goal) {
-      json.member("id", goal.button->id);
-      json.member("title", goal.button->label);
+      json.member("id", goal.id);
+      json.member("title", goal.title.view());
       json.member("isDone", goal.is_done);
     });
     if (card.next) json.member("next", *card.next);
-    if (!card.verdict_of_free_play.empty()) json.member("verdict", card.verdict_of_free_play);
-    if (!card.started) return;
-    json.key("started").object([&] {
-      json.member("index", *card.started);
+    if (card.started) json.member("started", *card.started);
+    if (card.started != 0U) return;
+    json.key("experiment").object([&] {
       json.member("task", card.task.view());
       json.member("state", states[static_cast<int>(card.status.kind)]);
       json.member("note", card.status.sentence);
       json.member("hasHand", card.first_move.has_value());
-      if (card.action) json.member("action", card.action->id);
+      json.member("isUnasked", card.is_unasked);
     });
   });
 }

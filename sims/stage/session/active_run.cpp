@@ -6,7 +6,8 @@ namespace microsims {
 
 ActiveRun::ActiveRun(const Sim& sim, std::uint32_t seed)
     : sim_(&sim),
-      settings_(seed, builtin_controls_),
+      settings_(sim, {seed}, seed),
+      initial_(sim.tasks ? settings_.for_task(sim.tasks()[0]) : settings_.authors()),
       editor_(sim.make_editor ? sim.make_editor() : nullptr),
       timeline_(new_model(initial())),
       playback_(timeline_, sim.narrator()) {}
@@ -39,20 +40,20 @@ void ActiveRun::rebuild_control_list() {
 std::unique_ptr<Model> ActiveRun::new_model(const InitialSettings& settings) const {
   auto model = sim_->make_model(settings.seed);
   if (editor_) editor_->attach_program(*model);
-  (void)settings.apply_to(*model);
+  settings.apply_to(*model);
   return model;
 }
 
-void ActiveRun::start(const RunRecipe& run) {
-  settings_.use(run.settings);
+void ActiveRun::start(InitialSettings settings) {
+  initial_ = std::move(settings);
   timeline_.restart(new_model(initial()));
-  for (const TimedCommand& move : run.moves) {
-    timeline_.wait_until(move.at);
-    timeline_.append(move.command, move.continues_gesture);
-  }
-  if (run.end > 0ms) timeline_.wait_until(run.end);
   playback_.after_restart();
   after_jump();
+}
+
+void ActiveRun::exchange(InitialSettings& initial, Timeline& timeline) {
+  std::swap(initial_, initial);
+  timeline_.exchange(timeline);
 }
 
 void ActiveRun::after_jump() {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <memory>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "stage/session/editor_state.hpp"
@@ -16,6 +17,7 @@ namespace microsims {
 
 class ActiveRun {
  public:
+  /// The first run is that of the story's first step, if the sim has a story.
   ActiveRun(const Sim& sim, std::uint32_t seed);
   // Not copyable, because its members hold references to each other.
   ActiveRun(const ActiveRun&) = delete;
@@ -23,10 +25,10 @@ class ActiveRun {
 
   const Sim& sim() const { return *sim_; }
   const Model& model() const { return timeline_.model(); }
-  PageSettings& settings() { return settings_; }
   const PageSettings& settings() const { return settings_; }
+  void use_page_settings(PageSettings settings) { settings_ = std::move(settings); }
   /// The settings that this run started from.
-  const InitialSettings& initial() const { return settings_.current(); }
+  const InitialSettings& initial() const { return initial_; }
   Timeline& timeline() { return timeline_; }
   const Timeline& timeline() const { return timeline_; }
   Playback& playback() { return playback_; }
@@ -54,8 +56,10 @@ class ActiveRun {
   // Replacing the run.
 
   std::unique_ptr<Model> new_model(const InitialSettings& settings) const;
-  /// Puts a run on screen. Every new run after the first begins here.
-  void start(const RunRecipe& run);
+  /// Puts an empty run on screen. Every new run after the first begins here.
+  void start(InitialSettings settings);
+  /// Swaps the run on screen with one that was set aside. Call after_jump() if the new one has a model.
+  void exchange(InitialSettings& initial, Timeline& timeline);
   /// Call this when the timeline has jumped, or holds another run.
   void after_jump();
   /// Returns the clock to the speed and the pause that the run's settings ask for.
@@ -85,6 +89,7 @@ class ActiveRun {
   const Sim* sim_;
   Controls builtin_controls_;
   PageSettings settings_;
+  InitialSettings initial_;
   std::unique_ptr<EditorState> editor_;
   Timeline timeline_;
   Playback playback_;

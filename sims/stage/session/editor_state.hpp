@@ -3,7 +3,7 @@
 // background work such as the search for a failing seed. It lives outside the model because it must
 // survive rewinding and starting over. The session owns it.
 //
-//   builder.set_initial("program", text);                 // from the URL
+//   session.editor()->set_program(session, text, true);   // from the URL
 //   session.editor()->set_program(session, text, false);  // from the editor; starts a new run
 //   session.press("find");
 //   while (session.run().working()) session.editor()->work(session);

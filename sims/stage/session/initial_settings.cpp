@@ -27,17 +27,17 @@ void InitialSettings::add(std::string_view query) {
   }
 }
 
-std::optional<Error> InitialSettings::apply_to(const Model& model, std::string* query) const {
+void InitialSettings::apply_to(const Model& model, std::string* query) const {
   for (std::string_view rest = disabled; !rest.empty();) {
     const std::string_view id = take_until(rest, ',');
     if (const auto text = value_of(id)) (void)model.controls().preset(id, *text);
   }
-  std::optional<Error> last_error;
   for (const Control& control : model.controls().all()) {
     if (control.kind == ControlKind::button) continue;
     const auto text = value_of(control.id);
     const bool is_preset = text && is_listed(control.id, disabled);
-    auto error = text && !is_preset ? model.controls().set_text(control.id, *text) : std::nullopt;
+    const auto error =
+        text && !is_preset ? model.controls().set_text(control.id, *text) : std::nullopt;
     if (query && (control.is_enabled() || is_preset)) {
       // Write the value that was requested rather than the control's current value, which the
       // model may have adjusted.
@@ -45,9 +45,7 @@ std::optional<Error> InitialSettings::apply_to(const Model& model, std::string* 
           text && !error ? *model.controls().value_of(control.id, *text) : control.value();
       *query += query_parameter(control, value);
     }
-    if (!values.empty() && values.back().first == control.id) last_error = std::move(error);
   }
-  return last_error;
 }
 
 }  // namespace microsims

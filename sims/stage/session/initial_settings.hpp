@@ -19,6 +19,8 @@ struct InitialSettings {
   /// The ids of the settings that the others disable, such as "shard-key,". They are applied first, so
   /// each has its value when it is enabled again.
   std::string disabled{};
+  /// Whether a link has put these in place of the author's, which Reset therefore brings back.
+  bool is_borrowed = false;
 
   /// The control's entry in `values`.
   std::optional<std::string_view> value_of(std::string_view id) const;
@@ -27,9 +29,8 @@ struct InitialSettings {
   void add(std::string_view query);
 
   /// Sets the controls of a new model. One setting can limit or change another, so they are always
-  /// applied in the order of declaration. Returns the error for the last entry of `values`, if it was
-  /// rejected. If `query` isn't null, appends a URL parameter for every setting.
-  std::optional<Error> apply_to(const Model& model, std::string* query = nullptr) const;
+  /// applied in the order of declaration. If `query` isn't null, appends a URL parameter for every setting.
+  void apply_to(const Model& model, std::string* query = nullptr) const;
 
   bool operator==(const InitialSettings&) const = default;
 };

@@ -45,9 +45,29 @@ std::vector<TimedCommand> commands_to_store(const Session& session) {
   return commands;
 }
 
+// What the run on screen started from, and the open panel.
+std::string start_query(const Session& session) {
+  std::string query;
+  const auto initial_model = session.sim().make_model(session.run().initial().seed);
+  if (session.editor()) session.editor()->attach_program(*initial_model);
+  session.run().initial().apply_to(*initial_model, &query);
+  const PageState& page = session.page();
+  if (page.panel() == Panel::experiments) {
+    query += "explore=true&";
+    if (page.question() != "all") append(query, {"question=", page.question(), "&"});
+  }
+  if (page.panel() == Panel::messages) query += "diagram=true&";
+  append(query, {task_parameter(session), "link-version=", link_version(),
+                 "&seed=", session.run().initial().seed});
+  if (session.editor()) query += session.editor()->query(*initial_model);
+  return query;
+}
+
 }  // namespace
 
 std::string settings_query(const Session& session) {
+  // A task opens at its start, whatever its learner has changed since.
+  if (session.tasks().is_in_task() && !session.editor()) return start_query(session);
   // Apply each setting to a fresh model, as opening the link would, and omit any that it rejects.
   auto trial_model = session.sim().make_model(session.run().initial().seed);
   std::vector<const Control*> applied;
@@ -114,19 +134,7 @@ std::optional<Error> moment_query(const Session& session, std::string& query) {
                                                   {"length", do_parameter.size()}})};
   }
 
-  query.clear();
-  const auto initial_model = session.sim().make_model(session.run().initial().seed);
-  if (session.editor()) session.editor()->attach_program(*initial_model);
-  (void)session.run().initial().apply_to(*initial_model, &query);
-  const PageState& page = session.page();
-  if (page.panel() == Panel::experiments) {
-    query += "explore=true&";
-    if (page.question() != "all") append(query, {"question=", page.question(), "&"});
-  }
-  if (page.panel() == Panel::messages) query += "diagram=true&";
-  append(query, {task_parameter(session), "link-version=", link_version(),
-                 "&seed=", session.run().initial().seed});
-  if (session.editor()) query += session.editor()->query(*initial_model);
+  query = start_query(session);
   if (!do_parameter.empty()) append(query, {"&do=", do_parameter});
   append(query, {"&at=", format_link_time(timeline.now())});
   return std::nullopt;

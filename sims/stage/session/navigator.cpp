@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "stage/story/goal_card.hpp"
 #include "stage/texts.hpp"
 
 namespace microsims {
@@ -17,11 +16,12 @@ void Navigator::show_simulation() {
 
 void Navigator::show_story() {
   if (!simulation_.is_on_screen() || task_ids().empty()) return;
+  end_visit();
   page_.stow_panel();
   run_.count_change();
   const std::size_t index = tasks_.index();
   if (index == tasks_.story()->size()) return show_recap();
-  if (tasks_.resume()) return add_opening_settings();
+  if (tasks_.resume()) return;
   switch_to_task(index, (*tasks_.story())[index].start, saved_tasks_[index] != nullptr);
 }
 
@@ -34,14 +34,18 @@ void Navigator::show_recap() {
 }
 
 void Navigator::play_freely() {
-  drop_opening_settings();
-  tasks_.leave(tasks_.has_moves());
+  leave_story(tasks_.has_moves());
   run_.count_change();
 }
 
 void Navigator::leave_story(bool can_return) {
-  drop_opening_settings();
-  tasks_.leave(can_return);
+  // An untouched first step has no run to take along, and its settings must not replace the author's.
+  const bool is_untouched =
+      tasks_.is_in_task() && tasks_.index() == 0 && run_.is_empty() && !run_.editor();
+  const bool needs_authors = is_untouched && run_.initial() != run_.settings().authors();
+  tasks_.leave(can_return && !needs_authors && !story_place_);
+  end_visit();
+  if (needs_authors) run_.start(run_.settings().authors());
 }
 
 std::vector<std::string_view> Navigator::task_ids() const {
@@ -57,9 +61,7 @@ std::string Navigator::current_task() const {
 }
 
 std::size_t Navigator::task_index(std::string_view id) const {
-  std::size_t index = 0;
-  while (index < saved_tasks_.size() && run_.sim().tasks()[index].texts.id != id) ++index;
-  return index;
+  return run_.sim().tasks ? run_.sim().tasks().index_of(id) : 0;
 }
 
 std::optional<Error> Navigator::open_task(std::string_view id) {
@@ -84,6 +86,18 @@ std::optional<Error> Navigator::go_to_task(std::string_view id) {
   if (index == tasks_.index()) (void)tasks_.resume();
   switch_to_task(index, (*tasks_.story())[index].start, has_unfinished_attempt(index));
   return std::nullopt;
+}
+
+void Navigator::visit_task(std::string_view id) {
+  const std::size_t place = story_place_.value_or(tasks_.index());
+  tasks_.leave(
+      false);  // or an attempt that a script has taken to the figure would resume in its run
+  if (!go_to_task(id)) story_place_ = place;
+}
+
+void Navigator::end_visit() {
+  if (story_place_) tasks_.set_index(*story_place_);
+  story_place_.reset();
 }
 
 void Navigator::advance_story(std::optional<std::size_t> answer) {
@@ -124,7 +138,11 @@ void Navigator::act_in_task(void (TaskPlayer::*action)()) {
 }
 
 std::string Navigator::progress() const {
-  return record_.text(tasks_.story() ? tasks_.place() : StoryRecord::Place{});
+  if (!tasks_.story()) return record_.text({});
+  if (!is_visiting()) return record_.text(tasks_.place());
+  const std::vector<std::string_view> ids = task_ids();
+  const std::size_t place = story_place_.value_or(0);
+  return record_.text({std::string{place < ids.size() ? ids[place] : "end"}, true});
 }
 
 bool Navigator::restore_progress(std::string_view text, bool moves) {
@@ -141,7 +159,7 @@ bool Navigator::restore_progress(std::string_view text, bool moves) {
   } else if (is_end) {
     show_recap();
   } else if (place->id == current_task() && has_run) {
-    // The run came along in the same URL, as it does when the language changes.
+    // The run came along with the progress, as it does when the language changes.
     tasks_.set_own(place->is_own);
   } else if (is_known && place->id != current_task()) {
     (void)open_task(place->id);
@@ -151,25 +169,6 @@ bool Navigator::restore_progress(std::string_view text, bool moves) {
 
 void Navigator::announce_move(const Command& command) {
   if (is_playing_link_ && linked_attempt_) linked_attempt_->before_move(command);
-}
-
-void Navigator::note_move() {
-  has_own_move_ = !is_playing_link_;
-  check_goal();
-}
-
-void Navigator::check_goal() {
-  if (is_playing_link_) return;
-  tasks_.check();
-  if (!has_own_move_ || !simulation_.is_on_screen() || !run_.sim().goals) return;
-  const bool is_new_tick = tick_met_goal(run_.sim(), run_.model(), record_);
-  is_tick_fresh_ = is_new_tick ? run_.model().goal_number() == 0 : !verdict_of_free_play().empty();
-}
-
-std::string Navigator::verdict_of_free_play() const {
-  if (!is_tick_fresh_ || run_.model().goal_number() > 0) return {};
-  const tasks::Status status = goal_status(run_.sim(), run_.model());
-  return status.kind == tasks::Status::Kind::won ? status.sentence : std::string{};
 }
 
 // A finished task starts over when it is opened again, because the record keeps what it achieved.
@@ -187,6 +186,7 @@ bool Navigator::has_unfinished_attempt(std::size_t index) const {
 // If it `continues`, the task must have an attempt to return to. Otherwise it begins with `start`.
 void Navigator::switch_to_task(std::size_t index, std::string_view start, bool continues) {
   const bool was_in_task = tasks_.is_in_task();
+  story_place_.reset();
   page_.stow_panel();
   set_run_aside();
   const auto saved = std::move(saved_tasks_[index]);
@@ -196,16 +196,15 @@ void Navigator::switch_to_task(std::size_t index, std::string_view start, bool c
   }
   // The story has no speed control, so it doesn't take over the Simulation view's speed.
   if (!was_in_task) {
-    run_.start({run_.initial()});
+    run_.start(run_.settings().authors());
     run_.reset_playback();
   }
   begin_task(index, start);
 }
 
-// Gives the task a run of its own. Session::reset() returns to the settings of the URL.
+// Gives the task a run of its own.
 void Navigator::begin_task(std::size_t index, std::string_view start) {
-  const tasks::Task& task = (*tasks_.story())[index];
-  run_.start({run_.settings().for_task(task.settings, task.seed)});
+  run_.start(run_.settings().for_task((*tasks_.story())[index]));
   run_.playback().continue_story();
   tasks_.begin(index, start);
 }
@@ -214,15 +213,16 @@ void Navigator::begin_task(std::size_t index, std::string_view start) {
 void Navigator::set_run_aside() {
   if (run_.editor()) run_.editor()->stop();
   auto& saved = tasks_.is_in_task() ? saved_tasks_[tasks_.index()] : saved_simulation_;
-  saved = std::make_unique<SavedRun>(SavedRun{run_.initial(), Timeline{nullptr},
-                                              run_.playback().clock(), tasks_.state(),
+  saved = std::make_unique<SavedRun>(SavedRun{{},
+                                              Timeline{nullptr},
+                                              run_.playback().clock(),
+                                              tasks_.state(),
                                               simulation_.exchange_history({})});
-  run_.timeline().exchange(saved->timeline);
+  run_.exchange(saved->settings, saved->timeline);
 }
 
 void Navigator::bring_back_run(SavedRun& saved) {
-  run_.settings().use(std::move(saved.settings));
-  run_.timeline().exchange(saved.timeline);
+  run_.exchange(saved.settings, saved.timeline);
   run_.playback().restore(std::move(saved.clock));
   simulation_.exchange_history(std::move(saved.replaced));
   run_.after_jump();
@@ -231,8 +231,9 @@ void Navigator::bring_back_run(SavedRun& saved) {
 void Navigator::bring_back_simulation() {
   set_run_aside();
   tasks_.leave(false);
+  end_visit();
   if (const auto saved = std::move(saved_simulation_)) return bring_back_run(*saved);
-  run_.start({run_.settings().for_simulation()});
+  run_.start(run_.settings().authors());
   run_.reset_playback();
 }
 

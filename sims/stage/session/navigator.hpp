@@ -14,15 +14,12 @@
 
 namespace microsims {
 
-class Session;
-
 class Navigator {
  public:
-  /// Every argument must outlive this. The session is there to validate the moves that a URL implies.
-  Navigator(Session& session, ActiveRun& run, TaskPlayer& tasks, StoryRecord& record,
-            PageState& page, SimulationView& simulation)
-      : session_(session),
-        run_(run),
+  /// Every argument must outlive this.
+  Navigator(ActiveRun& run, TaskPlayer& tasks, StoryRecord& record, PageState& page,
+            SimulationView& simulation)
+      : run_(run),
         tasks_(tasks),
         record_(record),
         page_(page),
@@ -52,6 +49,9 @@ class Navigator {
   std::optional<Error> open_task(std::string_view id);
   /// Like open_task(), but returns to an attempt that was left unfinished, if there is one.
   std::optional<Error> go_to_task(std::string_view id);
+  /// Like go_to_task(), for a figure's goal. Call it from the Simulation view. The story keeps its place.
+  void visit_task(std::string_view id);
+  bool is_visiting() const { return story_place_ && tasks_.is_in_task(); }
   /// Answers the prediction, gives a hint, plays the solution or goes on, whichever is next.
   void advance_story(std::optional<std::size_t> answer = std::nullopt);
   /// Calls one of the actions of TaskPlayer, such as undo(), if a task is on screen.
@@ -60,16 +60,13 @@ class Navigator {
   std::string progress() const;
   /// Adds to the record. If it `moves`, it also goes to the text's place. False if the text is malformed.
   bool restore_progress(std::string_view text, bool moves);
-  /// Checks the goal of the task or the figure on screen, unless a link's commands are running.
-  void check_goal();
-  /// See GoalCard. It is given once, so that later experiments keep the room that it takes.
-  std::string verdict_of_free_play() const;
-  /// Call these before and after each move. The second checks the goal too.
+  /// Call this before each move.
   void announce_move(const Command& command);
-  void note_move();
 
   // Where the page opens, and Session::reset() returns to (navigator_loading.cpp).
 
+  /// Puts the Simulation view on screen, with an empty run. Call this only on a new session.
+  void open_page(PageSettings settings, const InitialSettings& first_run);
   /// Shows or hides the story for good, whichever controls are offered. A scored story stays, and an
   /// author's own guide replaces it.
   void pin_story(bool is_shown);
@@ -77,16 +74,11 @@ class Navigator {
   void follow_offered_controls();
   /// Like open_task(), for the URL parameter `task`: it keeps the URL's run.
   std::optional<Error> load_task(std::string_view id);
-  /// A session starts in the first step, before it is known whether the URL stays there. So that step's
-  /// settings are dropped whenever the URL changes something, and added again if the step remains.
-  void add_opening_settings();
-  void drop_opening_settings();
-  /// Leaves the first step if the URL has opened a panel, or changed a setting that the story relies on.
-  void leave_story_if_customized();
   /// Call these around a link's commands, which earn no credit in the story. `task` is the one that the
   /// link names, if any, and `shown_at` the time at which it opens.
   void begin_link(std::string_view task, Milliseconds shown_at);
-  void end_link();
+  void end_link() { is_playing_link_ = false; }
+  bool is_playing_link() const { return is_playing_link_; }
   /// See Session::reset().
   void return_to_loaded_state();
   /// Whether Session::reset() would change anything.
@@ -107,16 +99,11 @@ class Navigator {
   void set_run_aside();
   void bring_back_run(SavedRun& saved);
   void bring_back_simulation();
+  void end_visit();
 
   void hide_story(bool is_hidden);
   std::unique_ptr<LinkedAttempt> attempt_at(std::size_t index, Milliseconds shown_at);
-  void join_task(std::size_t index);
-  bool has_default_settings(const Model& initial_model, std::string_view unrelated) const;
-  bool is_at_opening_with_settings() const;
-  InitialSettings settings_after_reset() const;
-  void reset_story();
 
-  Session& session_;
   ActiveRun& run_;
   TaskPlayer& tasks_;
   StoryRecord& record_;
@@ -126,12 +113,11 @@ class Navigator {
   std::unique_ptr<SavedRun> saved_simulation_;
   std::vector<std::unique_ptr<SavedRun>> saved_tasks_;
   std::unique_ptr<LinkedAttempt> linked_attempt_;
-  std::string loaded_task_;  // the task in the URL
+  std::size_t loaded_task_ = 0;  // the task in the URL, or else the first
+  std::optional<std::size_t>
+      story_place_;  // during a visit, the task that the Story view returns to
   bool is_story_pinned_ = false;
   bool is_playing_link_ = false;
-  bool has_own_move_ = false;  // the last move was the reader's, so it can tick a figure's goal
-  bool is_tick_fresh_ =
-      false;  // free play has earned the first tick, and has met that goal ever since
 };
 
 }  // namespace microsims

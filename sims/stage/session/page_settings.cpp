@@ -1,35 +1,46 @@
 #include "stage/session/page_settings.hpp"
 
-#include <utility>
+#include "stage/session/link_format.hpp"
 
 namespace microsims {
+namespace {
 
-InitialSettings PageSettings::for_simulation() const {
-  return are_of_task_ ? for_task("", loaded().seed) : loaded();
+std::string spelled_out(const Sim& sim, const InitialSettings& settings) {
+  std::string query;
+  settings.apply_to(*sim.make_model(settings.seed), &query);
+  return query;
 }
 
-InitialSettings PageSettings::for_task(std::string_view values, std::uint32_t seed) const {
-  InitialSettings settings = without_model_values(loaded());
-  settings.seed = seed ? seed : story_seed();
-  settings.add(values);
+}  // namespace
+
+bool PageSettings::is_of_example(std::string_view id) const {
+  return sim_->tasks && is_listed(id, sim_->tasks().authors_example);
+}
+
+InitialSettings PageSettings::for_task(const tasks::Task& task) const {
+  InitialSettings settings{task.seed != 0 ? task.seed : story_seed_};
+  for (const auto& [id, text] : authors_.values) {
+    if (is_of_example(id) || is_listed(id, "speed,pause")) settings.set(id, text);
+  }
+  settings.add(task.settings);
   return settings;
 }
 
-InitialSettings PageSettings::without_model_values(InitialSettings settings) const {
-  std::erase_if(settings.values,
-                [this](const auto& value) { return !builtin_controls_->find(value.first); });
-  settings.disabled.clear();
-  return settings;
+std::string PageSettings::example() const {
+  std::string query;
+  for (const auto& [id, text] : authors_.values) {
+    if (is_of_example(id)) append(query, {id, "=", encoded(text), "&"});
+  }
+  return query;
 }
 
-void PageSettings::use(InitialSettings settings) {
-  if (!loaded_) loaded_ = current_;
-  current_ = std::move(settings);
-  if (current_ == *loaded_) loaded_.reset();
+bool are_alike(const Sim& sim, const InitialSettings& one, const InitialSettings& other) {
+  if (one.seed != other.seed) return false;
+  return one == other || spelled_out(sim, one) == spelled_out(sim, other);
 }
 
-void PageSettings::set_simulation_seed(std::uint32_t seed) {
-  story_seed_ = std::exchange(current_.seed, seed);
+bool can_start(const Sim& sim, const InitialSettings& settings, const tasks::Task& task) {
+  return are_alike(sim, settings, PageSettings{sim, settings, settings.seed}.for_task(task));
 }
 
 }  // namespace microsims

@@ -1,54 +1,47 @@
 #pragma once
-// The author's settings, which come from the URL, and those of the run on screen. The two differ in a
-// task, and once the learner has changed a setting.
+// Works out the settings that each run of a page starts from. Nothing else does, and none is ever made
+// as a move. There are three layers, of which the later ones win:
+//
+//                      1. the sim's   2. the author's              3. what it states
+//   Simulation view    defaults       all settings
+//   a task             defaults       the example, and the speed   Task::settings
+//   a link             defaults       the example, unless the      its parameters
+//                                     link has a run
+//
+// The author's *example* is the amounts and names in Story::authors_example. Whatever else a task or a link
+// doesn't state, it expects at its default. url_settings.hpp reads layers 2 and 3 from a URL.
 
-#include <optional>
-
+#include "stage/model/sim.hpp"
+#include "stage/model/task.hpp"
 #include "stage/session/initial_settings.hpp"
 
 namespace microsims {
 
 class PageSettings {
  public:
-  /// `builtin_controls` must outlive this.
-  PageSettings(std::uint32_t seed, const Controls& builtin_controls)
-      : builtin_controls_(&builtin_controls), current_{seed} {}
+  /// `story_seed` is for the tasks that have no seed of their own.
+  PageSettings(const Sim& sim, InitialSettings authors, std::uint32_t story_seed)
+      : sim_(&sim), authors_(std::move(authors)), story_seed_(story_seed) {}
 
-  /// What the run on screen started from.
-  const InitialSettings& current() const { return current_; }
-  /// What the page loaded with.
-  const InitialSettings& loaded() const { return loaded_ ? *loaded_ : current_; }
-  /// The author's settings for the Simulation view.
-  InitialSettings for_simulation() const;
-  /// A task's own values, such as "n=5&w=2", and its seed, or 0 for story_seed().
-  InitialSettings for_task(std::string_view values, std::uint32_t seed) const;
-  /// The seed of a task that has none of its own.
-  std::uint32_t story_seed() const { return story_seed_.value_or(loaded().seed); }
-  bool has_story_seed() const { return story_seed_.has_value(); }
-  /// If not, current(), loaded() and for_simulation() are all the same.
-  bool may_differ() const { return loaded_ || are_of_task_; }
-  /// Keeps only the values of built-in controls, such as the speed.
-  InitialSettings without_model_values(InitialSettings settings) const;
-
-  /// Changes current(), and keeps loaded().
-  void use(InitialSettings settings);
-  /// Makes current() count as loaded.
-  void adopt_current() { loaded_.reset(); }
-
-  // While the page loads.
-
-  InitialSettings& edit() { return current_; }
-  /// Changes the Simulation view's seed. Tasks keep the previous one.
-  void set_simulation_seed(std::uint32_t seed);
-  /// A link to a task spells out that task's settings, which the Simulation view must not inherit.
-  void set_are_of_task(bool are_of_task) { are_of_task_ = are_of_task; }
+  /// What the Simulation view starts from, and Restore Defaults returns to.
+  const InitialSettings& authors() const { return authors_; }
+  InitialSettings for_task(const tasks::Task& task) const;
+  /// The author's example as a query, such as "balance=1000&deposit=50&".
+  std::string example() const;
+  std::uint32_t story_seed() const { return story_seed_; }
 
  private:
-  const Controls* builtin_controls_;
-  InitialSettings current_;
-  std::optional<InitialSettings> loaded_;    // only while they differ from current_
-  std::optional<std::uint32_t> story_seed_;  // only if it differs from the Simulation view's
-  bool are_of_task_ = false;
+  bool is_of_example(std::string_view id) const;
+
+  const Sim* sim_;
+  InitialSettings authors_;
+  std::uint32_t story_seed_;
 };
+
+/// Whether both give the same seed, and the same value to each of the model's controls.
+bool are_alike(const Sim& sim, const InitialSettings& one, const InitialSettings& other);
+
+/// Whether the task starts from these settings for some author.
+bool can_start(const Sim& sim, const InitialSettings& settings, const tasks::Task& task);
 
 }  // namespace microsims

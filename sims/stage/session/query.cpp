@@ -6,8 +6,25 @@
 namespace microsims {
 namespace {
 
+constexpr std::string_view decimal_digits = "0123456789";
+
 bool consists_of(std::string_view text, std::string_view characters) {
   return !text.empty() && text.find_first_not_of(characters) == text.npos;
+}
+
+// Whether the separator divides the digits into thousands, as in "12,500".
+bool groups_digits(std::string_view text, char separator) {
+  constexpr std::size_t group_size = 3;
+  if (text.starts_with('-')) text.remove_prefix(1);
+  if (text.ends_with(separator) || text.starts_with('0')) return false;
+  const std::string_view first = take_until(text, separator);
+  if (text.empty() || first.size() > group_size || !consists_of(first, decimal_digits))
+    return false;
+  while (!text.empty()) {
+    const std::string_view group = take_until(text, separator);
+    if (group.size() != group_size || !consists_of(group, decimal_digits)) return false;
+  }
+  return true;
 }
 
 }  // namespace
@@ -41,19 +58,30 @@ std::optional<bool> Query::flag(std::string_view name) const {
   return std::nullopt;
 }
 
-std::optional<std::string> with_decimal_point(std::string text) {
-  constexpr std::string_view digits = "0123456789";
-  const std::size_t comma = text.rfind(',');
-  if (comma == text.npos || !consists_of(text, "0123456789.,-")) return text;
+std::optional<std::string> as_decimal(std::string_view text, Fractions fractions) {
+  const bool is_money = text.starts_with('$');
+  std::string number{text.substr(is_money ? 1 : 0)};
+  if (!consists_of(number, "0123456789.,-")) return std::string{text};
 
-  std::string_view whole = std::string_view{text}.substr(0, comma);
-  if (whole.starts_with('-')) whole.remove_prefix(1);
-  const std::string_view fraction = std::string_view{text}.substr(comma + 1);
-  if (!consists_of(whole, digits) || !consists_of(fraction, digits)) return std::nullopt;
-  const bool may_group_digits = fraction.size() == 3 && whole.size() <= 3 && whole[0] != '0';
-  if (may_group_digits) return std::nullopt;
-  text[comma] = '.';
-  return text;
+  for (const char separator : {',', '.'}) {
+    if (!groups_digits(number, separator)) continue;
+    const bool has_several = number.find(separator) != number.rfind(separator);
+    // Cents have two digits, so three after "$1" can only be thousands.
+    if (has_several || is_money) {
+      std::erase(number, separator);
+      return number;
+    }
+    if (separator == ',' || fractions == Fractions::impossible) return std::nullopt;
+  }
+  const std::size_t comma = number.find(',');
+  if (comma == number.npos) return number;
+  const std::size_t first_digit = number.starts_with('-') ? 1 : 0;
+  const bool is_decimal =
+      consists_of(number.substr(first_digit, comma - first_digit), decimal_digits) &&
+      consists_of(number.substr(comma + 1), decimal_digits);
+  if (!is_decimal) return std::nullopt;
+  number[comma] = '.';
+  return number;
 }
 
 }  // namespace microsims

@@ -21,6 +21,12 @@ class Query {
   /// Empty unless the value is 1, true, 0 or false. A name without a value means true, as in HTML.
   std::optional<bool> flag(std::string_view name) const;
 
+  /// Whether a sim wrote this query, rather than an author.
+  bool is_generated() const { return has("link-version"); }
+  bool has_run() const { return has("do") || has("at"); }
+  /// Whether it must mean the same in every page and every book, as these two kinds must.
+  bool is_link() const { return is_generated() || has_run(); }
+
  private:
   struct Parameter {
     std::string name;
@@ -29,8 +35,11 @@ class Query {
   std::vector<Parameter> parameters_;
 };
 
-/// Turns a decimal comma, as in "1,5", into a point. Returns nothing if the comma could also group
-/// digits, as in "1,500". Any other text comes back unchanged.
-std::optional<std::string> with_decimal_point(std::string text);
+enum class Fractions { possible, impossible };
+
+/// Rewrites a number as people type it: "1,5" as "1.5", and "$1,500" or "1.000.000" without their symbols.
+/// Returns nothing if a separator could either group digits or begin a fraction, as in "1,500". A point
+/// is a decimal point wherever fractions are possible. Any other text comes back unchanged.
+std::optional<std::string> as_decimal(std::string_view text, Fractions fractions);
 
 }  // namespace microsims

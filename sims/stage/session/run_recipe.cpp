@@ -16,6 +16,16 @@ std::string last_chosen_value(const RunRecipe& run, std::string_view id) {
   return text;
 }
 
+// A link's settings are the learner's to keep only if they can see and change them. What a link left at its
+// default is the author's again.
+bool is_given_back(const RunRecipe& run, const Control& control) {
+  if (!run.settings.is_borrowed) return false;
+  for (const TimedCommand& move : run.moves) {
+    if (move.command.id == control.id) return false;
+  }
+  return control.place == ControlPlace::parameter || !run.settings.value_of(control.id);
+}
+
 // An idle model's clock stands still, so the log doesn't show that the learner waited. Without the extra
 // wait, moves that followed each other would overlap under a slower setting.
 void run_both_until(Milliseconds at, Model& original, Timeline& replay) {
@@ -54,6 +64,7 @@ void carry_settings(const RunRecipe& run, const Model& model, Carry which, Initi
     if (!survives_reset(control)) continue;
     if (!control.is_enabled() && control.declared_effect) append(next.disabled, {control.id, ","});
     if (which == Carry::replaying_settings && !is_replaying_setting(&control)) continue;
+    if (which == Carry::all_settings && is_given_back(run, control)) continue;
     // One setting can adjust another, so the model knows best. But a disabled one may show a stand-in.
     const std::string text =
         control.is_enabled() ? text_of(control.value()) : last_chosen_value(run, control.id);
@@ -63,7 +74,7 @@ void carry_settings(const RunRecipe& run, const Model& model, Carry which, Initi
 
 SkippedMoves replay_moves(const Sim& sim, const RunRecipe& original, Timeline& replay) {
   const auto before = sim.make_model(original.settings.seed);
-  (void)original.settings.apply_to(*before);
+  original.settings.apply_to(*before);
   const Model& after = replay.model();
   SkippedMoves skipped;
   for (const TimedCommand& move : original.moves) {

@@ -1,6 +1,5 @@
 #pragma once
 // A run as a plain value, which outlives its model, and the runs that can be derived from it.
-// ActiveRun::start() puts one on screen.
 
 #include <string>
 #include <vector>

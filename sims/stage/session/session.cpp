@@ -21,7 +21,6 @@ Session::Session(const Sim& sim, std::uint32_t seed)
     run_.after_jump();
   };
   declare_builtin_controls(*this);
-  navigator_.add_opening_settings();
 }
 
 std::optional<Error> Session::press(std::string_view id) {
@@ -78,8 +77,15 @@ std::optional<Error> Session::execute(Command command) {
   navigator_.announce_move(command);
   playback().execute(std::move(command), kind, continues_gesture);
   timeline().set_dragged_for(dragged_for);
-  navigator_.note_move();
+  goals_.note_move(!navigator_.is_playing_link());
+  check_goals();
   return std::nullopt;
+}
+
+void Session::check_goals() {
+  if (navigator_.is_playing_link()) return;
+  tasks_.check();
+  goals_.check();
 }
 
 // A drag gives a command for every notch of a slider. Each takes the place of the one before, so
@@ -148,7 +154,7 @@ bool Session::tick(double wall_seconds) {
   } else {
     playback().tick(wall_seconds, !tasks_.is_in_task());
   }
-  navigator_.check_goal();
+  check_goals();
   if (was_performing) return true;
   // If the run has just finished and the user's program failed in it, rewind to the failure.
   if (editor() && was_at_end && !timeline().can_advance()) {
@@ -180,22 +186,13 @@ void Session::skip(double milliseconds) {
     milliseconds = in_milliseconds(tasks_.skip(milliseconds_of(milliseconds / 1000)));
   }
   if (!tasks_.is_performing()) playback().skip(milliseconds);
-  navigator_.check_goal();
+  check_goals();
 }
 
 bool Session::skip_until_enabled(std::string_view id) {
-  const auto wait = tasks_.locks(id) ? std::nullopt : time_until_enabled(model(), id);
-  if (wait && would_skip_own_run(id, *wait)) return false;
+  const auto wait = tasks_.locks(id) ? std::nullopt : animation_before(model(), id);
   if (wait > 0ms) (void)advance(seconds_of(*wait));
   return wait && find(id)->is_enabled();
-}
-
-// A figure's button can start a whole run, which a second press must not skip before anyone has seen it.
-bool Session::would_skip_own_run(std::string_view id, Milliseconds wait) const {
-  constexpr Milliseconds longest_animation = 3000ms;
-  if (!sim().is_specified || !simulation_.is_on_screen() || wait <= longest_animation) return false;
-  const std::size_t applied = timeline().position().applied;
-  return applied > 0 && timeline().commands()[applied - 1].command.id == id;
 }
 
 void Session::step() {
@@ -227,18 +224,18 @@ void Session::clear_run() {
 }
 
 void Session::start_editor_run(std::uint32_t seed, std::string_view overrides, bool permanent) {
-  RunRecipe run{run_.settings().without_model_values(run_.initial())};
-  run.settings.seed = seed;
+  InitialSettings settings{seed};
   for (const Control& control : model().controls().all()) {
     if (control.kind != ControlKind::button)
-      run.settings.values.emplace_back(control.id, text_of(control.value()));
+      settings.values.emplace_back(control.id, text_of(control.value()));
   }
-  run.settings.add(overrides);
-  run_.start(run);
-  if (permanent && !tasks_.is_in_task()) run_.settings().adopt_current();
+  settings.add(overrides);
+  run_.start(settings);
+  if (permanent && !tasks_.is_in_task())
+    run_.use_page_settings({sim(), std::move(settings), run_.settings().story_seed()});
   if (!tasks_.is_in_task()) return tasks_.leave(false);
   tasks_.follow_restart();
-  navigator_.check_goal();
+  check_goals();
 }
 
 }  // namespace microsims

@@ -8,6 +8,7 @@
 //   PageState       open panels and offered controls
 //   SimulationView  starts the run over, replays it, and undoes
 //   Navigator       switches between views and tasks, and keeps their runs
+//   FigureGoals     starts, leaves and ticks a figure's goals
 //
 //   Session session{*find_sim("quorum-calculator"), seed};
 //   session.navigator().show_simulation();
@@ -29,6 +30,7 @@
 #include <vector>
 
 #include "stage/session/active_run.hpp"
+#include "stage/session/figure_goals.hpp"
 #include "stage/session/navigator.hpp"
 #include "stage/session/page_state.hpp"
 #include "stage/session/simulation_view.hpp"
@@ -38,6 +40,7 @@ namespace microsims {
 
 class Session {
  public:
+  /// Starts at the story's first step, with the sim's defaults.
   Session(const Sim& sim, std::uint32_t seed);
   // Not copyable, because its members and the built-in controls hold references to it.
   Session(const Session&) = delete;
@@ -51,6 +54,8 @@ class Session {
   const SimulationView& simulation() const { return simulation_; }
   Navigator& navigator() { return navigator_; }
   const Navigator& navigator() const { return navigator_; }
+  FigureGoals& goals() { return goals_; }
+  const FigureGoals& goals() const { return goals_; }
   PageState& page() { return page_; }
   const PageState& page() const { return page_; }
   const TaskPlayer& tasks() const { return tasks_; }
@@ -109,8 +114,8 @@ class Session {
   /// Clears the run, and keeps the learner's settings. A model that keeps results for comparison declares a
   /// "clear-run" button, which is pressed instead, so that links reproduce them.
   void clear_run();
-  /// Returns to the state that the sim had when the page loaded. Open panels stay open. The view
-  /// stays too, and the other view keeps its work.
+  /// Returns to the author's settings, or in the story to the task with which the page loaded. Open panels
+  /// stay open. The view stays too, and the other view keeps its work.
   void reset() { navigator_.return_to_loaded_state(); }
   /// For an editor: starts a new run from this seed, the current settings and `overrides` ("cut=true&lose=true").
   /// Unless it is `permanent`, reset() undoes it. A task stays on screen, and reset() undoes it there
@@ -120,7 +125,7 @@ class Session {
  private:
   std::optional<Error> execute(Command command);
   bool replaces_passing_value(const Command& command) const;
-  bool would_skip_own_run(std::string_view id, Milliseconds wait) const;
+  void check_goals();
   void skip(double milliseconds);
 
   ActiveRun run_;
@@ -128,7 +133,8 @@ class Session {
   TaskPlayer tasks_;
   PageState page_;
   SimulationView simulation_{run_, tasks_, page_};
-  Navigator navigator_{*this, run_, tasks_, record_, page_, simulation_};
+  Navigator navigator_{run_, tasks_, record_, page_, simulation_};
+  FigureGoals goals_{run_, tasks_, record_, navigator_};
 };
 
 }  // namespace microsims

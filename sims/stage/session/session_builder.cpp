@@ -1,7 +1,6 @@
 #include "stage/session/session_builder.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 
 #include "stage/migrations/migrate.hpp"
@@ -14,53 +13,30 @@ namespace microsims {
 namespace {
 
 bool asks_for_story(const Query& query) {
-  for (const char* name : {"story", "task", "figure", "score", "guide", "progress"}) {
+  for (const char* name : {"story", "figure", "score", "guide", "progress"}) {
     if (query.has(name)) return true;
   }
   return false;
 }
 
-bool has_run(const Query& query) {
-  return query.has("do") || query.has("at");
-}
-
-// Buttons have no value, and the time and the faults act on a run.
-bool is_setting(const Control& control) {
-  return control.kind != ControlKind::button && control.id != "time" && !fault_of(control.id);
-}
-
 }  // namespace
 
-std::string UrlWarning::words() const {
-  return reason.empty() ? phrase({in_quotes(parameter), " has an unreadable value"}) : reason;
-}
-
-std::uint32_t SessionBuilder::seed_of(std::string_view query) {
-  constexpr std::size_t max_digits = 10;
-  const std::string text = Query{query}.text("seed").value_or("");
-  const bool is_number = !text.empty() && text.find_first_not_of("0123456789") == text.npos;
-  if (!is_number || text.size() > max_digits) return 1;
-  const std::uint64_t seed = std::strtoull(text.c_str(), nullptr, 10);
-  return seed <= UINT32_MAX ? static_cast<std::uint32_t>(seed) : 1;
-}
-
 OpenedUrl SessionBuilder::open(std::string_view stored_query, UrlOptions options) {
-  begin(stored_query, options);
+  begin(stored_query, std::move(options));
   while (play_slice()) {
   }
   return finish();
 }
 
 void SessionBuilder::begin(std::string_view stored_query, UrlOptions options) {
-  options_ = options;
+  options_ = std::move(options);
   migrate_query(stored_query);
   const Query query{opened_.query};
-  choose_defaults(query);
-  if (options.is_page) choose_controls(query);
   apply_settings(query);
-  apply_program(query, options.trusts_program);
+  if (options_.is_page) choose_controls(query);
+  apply_program(query);
   const std::string commands = with_plain_separators(query.raw("do").value_or(""));
-  const auto at = read_number(query, "at");
+  const auto at = read_time(query);
   if (!commands.empty() || at) begin_run(commands, at, query.text("task").value_or(""));
 }
 
@@ -82,24 +58,6 @@ void SessionBuilder::migrate_query(std::string_view stored_query) {
   warn(std::move(link.warnings));
 }
 
-void SessionBuilder::choose_defaults(const Query& query) {
-  is_generated_link_ = query.has("link-version");
-  // A run's moves fit only one seed, so a link to one can't follow Sim::default_seed.
-  if (!query.has("seed") && !is_generated_link_ && !has_run(query)) use_default_seed();
-  if (session_->sim().is_specified && !asks_for_story(query))
-    session_->navigator().leave_story(false);
-}
-
-// Only for the Simulation view. Tasks keep the seed that the session was created with.
-void SessionBuilder::use_default_seed() {
-  const std::uint32_t seed = session_->sim().default_seed;
-  if (seed == 1) return;
-  session_->navigator().drop_opening_settings();
-  session_->run().settings().set_simulation_seed(seed);
-  session_->run().start({session_->run().initial()});
-  session_->navigator().add_opening_settings();
-}
-
 void SessionBuilder::choose_controls(const Query& query) {
   if (query.flag("timeline") == false) {
     session_->page().hide_timeline();
@@ -109,35 +67,57 @@ void SessionBuilder::choose_controls(const Query& query) {
   warn_if_rejected("only", session_->offer_only(query.text("only").value_or("")));
 }
 
-// In the order of declaration, because one setting can limit another.
 void SessionBuilder::apply_settings(const Query& query) {
-  // Keep only the ids, because set_initial() may replace the model and its controls.
-  for (const Control* control : session_->run().controls_as_declared()) {
-    if (is_setting(*control)) opened_.settings.push_back(control->id);
-  }
-  for (const std::string& id : opened_.settings) {
-    auto text = query.text(id);
-    if (!text) continue;
-    const ControlKind kind = session_->run().control_set_for(id).find(id)->kind;
-    if (kind == ControlKind::slider) text = read_number(query, id);
-    if (kind == ControlKind::toggle && text == "") text = "true";
-    if (text) warn_if_rejected(id, set_initial(id, *text));
+  ActiveRun& run = session_->run();
+  opened_.settings = setting_ids(run);
+  UrlSettings settings = read_url_settings(run, query, options_.book);
+  for (UrlWarning& warning : settings.warnings) opened_.warnings.push_back(std::move(warning));
+  session_->navigator().open_page(std::move(settings.page), settings.first_run);
+  for (const auto& [id, text] : settings.first_run.values) {
+    // If a URL opens both panels, Experiments wins.
+    const bool is_covered = id == "diagram" && session_->page().panel() == Panel::experiments;
+    if (run.is_builtin(id) && !is_covered) (void)run.builtin_controls().set_text(id, text);
   }
 }
 
-void SessionBuilder::apply_program(const Query& query, bool is_trusted) {
+void SessionBuilder::apply_program(const Query& query) {
   if (!session_->editor()) return;
   opened_.settings.emplace_back("program");
-  const auto text = query.text("program");
-  if (!text) return;
-  warn_if_rejected("program", is_trusted ? session_->editor()->set_program(*session_, *text, false)
-                                         : set_initial("program", *text));
+  if (const auto text = query.text("program")) {
+    warn_if_rejected("program",
+                     session_->editor()->set_program(*session_, *text, !options_.trusts_program));
+  }
 }
 
 void SessionBuilder::open_story(const Query& query) {
   Navigator& navigator = session_->navigator();
-  if (const auto task = query.text("task")) warn_if_rejected("task", navigator.load_task(*task));
+  const tasks::Story* story = session_->tasks().story();
+  const auto task = query.text("task");
+  // Share has named the first step in links with any settings, which only the Simulation view can show.
+  const bool has_other_settings =
+      story && task == (*story)[0].texts.id && query.is_generated() && !session_->editor() &&
+      !can_start(session_->sim(), session_->run().initial(), (*story)[0]);
+  if (task && !has_other_settings) warn_if_rejected("task", navigator.load_task(*task));
+  if (!task && story && opens_first_step(query)) (void)navigator.load_task((*story)[0].texts.id);
   if (query.flag("story") == false) navigator.play_freely();
+}
+
+bool SessionBuilder::opens_first_step(const Query& query) const {
+  const bool has_something_to_show =
+      query.has_run() || query.has("program") || session_->page().panel() != Panel::none;
+  if (has_something_to_show || query.flag("story") == false) return false;
+  return asks_for_story(query) || (!session_->sim().is_specified && !has_own_settings(query));
+}
+
+// An author who sets up one frame wants the reader to see that setup.
+bool SessionBuilder::has_own_settings(const Query& query) const {
+  const Sim& sim = session_->sim();
+  const InitialSettings& initial = session_->run().initial();
+  InitialSettings own{initial.seed};
+  for (const auto& [id, text] : initial.values) {
+    if (query.has(id) && !is_listed(id, sim.tasks().unrelated_controls)) own.set(id, text);
+  }
+  return !are_alike(sim, own, {initial.seed});
 }
 
 void SessionBuilder::open_story_of_page(const Query& query) {
@@ -146,12 +126,12 @@ void SessionBuilder::open_story_of_page(const Query& query) {
   const bool plays_from_start = query.flag("play") == true;
   // An attempt at a puzzle opens at its end, and the page then steps through it.
   const auto plays_attempt = [&] {
-    return plays_from_start && has_run(query) && names_puzzle(query);
+    return plays_from_start && query.has_run() && names_puzzle(query);
   };
   if (plays_from_start && !plays_attempt()) session_->playback().replay();
 
   const bool is_scored = query.flag("guide") == true || query.text("score") == "puzzles";
-  const bool needs_task = is_scored || (query.flag("figure") == true && !has_run(query));
+  const bool needs_task = is_scored || (query.flag("figure") == true && !query.has_run());
   if (query.text("guide") == "own") {
     navigator.pin_story(false);  // the host page's steps take its place
     if (query.flag("story") == false) navigator.play_freely();
@@ -175,11 +155,11 @@ bool SessionBuilder::names_puzzle(const Query& query) const {
   return story && index < story->size() && story->is_scored(index);
 }
 
-std::optional<std::string> SessionBuilder::read_number(const Query& query, std::string_view name) {
-  const auto text = query.text(name);
+std::optional<std::string> SessionBuilder::read_time(const Query& query) {
+  const auto text = query.text("at");
   if (!text) return std::nullopt;
-  auto number = with_decimal_point(*text);
-  if (!number) opened_.warnings.push_back({UrlWarning::Kind::ambiguous_comma, std::string{name}});
+  auto number = as_decimal(*text, Fractions::possible);
+  if (!number) opened_.warnings.push_back({UrlWarning::Kind::ambiguous_number, "at"});
   return number;
 }
 
@@ -191,47 +171,6 @@ void SessionBuilder::warn_if_rejected(std::string_view name, const std::optional
 void SessionBuilder::warn(std::vector<std::string> sentences) {
   for (std::string& sentence : sentences)
     opened_.warnings.push_back({.reason = std::move(sentence)});
-}
-
-std::optional<Error> SessionBuilder::set_initial(std::string_view id, std::string_view text) {
-  session_->navigator().drop_opening_settings();
-  auto error = add_initial(id, text);
-  session_->navigator().add_opening_settings();
-  return error;
-}
-
-std::optional<Error> SessionBuilder::add_initial(std::string_view id, std::string_view text) {
-  Session& session = *session_;
-  const Sim& sim = session.sim();
-  PageSettings& settings = session.run().settings();
-  if (session.editor() && id == "program")
-    return session.editor()->set_program(session, text, true);
-  // If a URL opens both panels, Experiments wins.
-  if (id == "diagram" && session.page().panel() == Panel::experiments)
-    return session.run().control_set_for(id).validate_text(id, text);
-  const Control* control = session.model().controls().find(id);
-  const std::uint32_t seed = settings.current().seed;
-  bool needs_new_model = false;
-  // Only a generated link may give a disabled setting its value. In an author's URL, it is a mistake.
-  if (is_generated_link_ && control && !control->is_enabled() && control->declared_effect) {
-    if (auto error = sim.make_model(seed)->controls().preset(id, text)) return error;
-    append(settings.edit().disabled, {id, ","});
-    needs_new_model = true;
-  }
-  settings.edit().values.emplace_back(id, text);
-  if (auto error = needs_new_model ? settings.current().apply_to(*sim.make_model(seed))
-                                   : session.run().control_set_for(id).set_text(id, text)) {
-    settings.edit().values.pop_back();
-    return error;
-  }
-  if (needs_new_model) {
-    session.reset();
-    session.navigator().drop_opening_settings();
-  }
-  session.timeline().discard_checkpoints();
-  session.navigator().leave_story_if_customized();
-  session.run().count_change();
-  return std::nullopt;
 }
 
 std::vector<std::string> SessionBuilder::play(std::string_view commands,
@@ -312,7 +251,7 @@ std::optional<Error> SessionBuilder::play_entry(const LinkEntry& entry) {
     return Error{Error::Kind::range, fill(stage_texts::no_part_of_run, {{"id", entry.id}})};
   }
   // An author's typo gets the list of controls instead.
-  if (is_generated_link_ && !session.find(entry.id))
+  if (!session.find(entry.id) && Query{opened_.query}.is_generated())
     return Error{Error::Kind::range, stage_texts::move_gone};
   if (!entry.value) return session.press(entry.id);
   return is_fault ? play_fault(entry) : session.set_text(entry.id, *entry.value);

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "stage/session/link_format.hpp"
-#include "stage/session/query.hpp"
 #include "stage/session/session.hpp"
+#include "stage/session/url_settings.hpp"
 
 namespace microsims {
 
@@ -25,21 +25,8 @@ struct UrlOptions {
   bool is_page = false;
   /// The reader wrote the URL's program, so it may run without their review.
   bool trusts_program = false;
-};
-
-struct UrlWarning {
-  enum class Kind {
-    general,          ///< `reason` is a sentence that stands by itself
-    rejected,         ///< `reason` says why the parameter was ignored
-    ambiguous_comma,  ///< see with_decimal_point()
-    bad_progress
-  };
-  Kind kind = Kind::general;
-  std::string parameter{};
-  std::string reason{};
-
-  /// For programs that show no page. A page words each kind itself, in the reader's language.
-  std::string words() const;
+  /// The defaults of the author's whole book, as a query. The URL's own settings win.
+  std::string book{};
 };
 
 struct OpenedUrl {
@@ -55,7 +42,7 @@ class SessionBuilder {
   explicit SessionBuilder(Session& session) : session_(&session) {}
 
   /// The seed to create the session with. It is 1 unless the query has a valid one.
-  static std::uint32_t seed_of(std::string_view query);
+  static std::uint32_t seed_of(std::string_view query) { return seed_in(Query{query}); }
   /// Call this once, on a new session.
   OpenedUrl open(std::string_view stored_query, UrlOptions options = {});
 
@@ -69,8 +56,6 @@ class SessionBuilder {
   /// If slices are left, the run ends where it has got to.
   OpenedUrl finish();
 
-  /// Sets a control's initial value, which Session::reset() returns to.
-  std::optional<Error> set_initial(std::string_view id, std::string_view text);
   /// Applies a link's `do` parameter (the commands) and `at` parameter (the time to show). Without
   /// `at`, the run ends at the last command. The commands earn no credit in the story, and open in
   /// the Simulation view. Returns a warning for each entry that is malformed or can't be made. The run
@@ -79,19 +64,18 @@ class SessionBuilder {
 
  private:
   void migrate_query(std::string_view stored_query);
-  void choose_defaults(const Query& query);
-  void use_default_seed();
   void choose_controls(const Query& query);
   void apply_settings(const Query& query);
-  void apply_program(const Query& query, bool is_trusted);
+  void apply_program(const Query& query);
+  bool opens_first_step(const Query& query) const;
+  bool has_own_settings(const Query& query) const;
   void open_story(const Query& query);
   void open_story_of_page(const Query& query);
   bool names_puzzle(const Query& query) const;
-  std::optional<std::string> read_number(const Query& query, std::string_view name);
+  std::optional<std::string> read_time(const Query& query);
   void warn_if_rejected(std::string_view name, const std::optional<Error>& error);
   void warn(std::vector<std::string> sentences);
 
-  std::optional<Error> add_initial(std::string_view id, std::string_view text);
   void begin_run(std::string_view commands, std::optional<std::string_view> at,
                  std::string_view task);
   void end_run();
@@ -102,7 +86,6 @@ class SessionBuilder {
   Session* session_;
   UrlOptions options_;
   OpenedUrl opened_;
-  bool is_generated_link_ = false;  // written by a sim, not by an author
 
   bool is_playing_ = false;
   std::vector<LinkEntry> entries_;

@@ -33,12 +33,6 @@ std::string adjustment_notice(std::string_view id, const Model& before, const Mo
   return {};
 }
 
-std::string spelled_out(const Sim& sim, const InitialSettings& settings) {
-  std::string query = phrase({settings.seed});
-  (void)settings.apply_to(*sim.make_model(settings.seed), &query);
-  return query;
-}
-
 }  // namespace
 
 bool SimulationView::is_on_screen() const {
@@ -55,7 +49,8 @@ bool SimulationView::keeps_settings_on_reset() const {
 // a link is left for what follows.
 const Control* SimulationView::clear_button() const {
   const Control* button = run_.model().controls().find(clear_run_command);
-  if (!button) return nullptr;
+  // The button would keep a link's settings in place of the author's.
+  if (!button || run_.initial().is_borrowed) return nullptr;
   const auto moves = run_.timeline().past();
   const bool has_room = moves.size() < max_link_commands / 2 &&
                         write_commands({moves.begin(), moves.end()}).size() < max_link_bytes / 2;
@@ -76,11 +71,7 @@ bool SimulationView::has_played() const {
 }
 
 void SimulationView::start_over() {
-  const Model& model = run_.model();
-  RunRecipe next = empty_run_with(model);
-  if (model.goal_number() > 0)
-    next.moves.push_back({0ms, {model.goal_button(model.goal_number()).id, std::nullopt}});
-  start_instead(next, begin_replacement());
+  start_instead(settings_to_keep(played_run(), run_.model()), begin_replacement());
 }
 
 std::optional<Error> SimulationView::replace_run(std::string_view setting, const Value& value,
@@ -96,8 +87,9 @@ std::optional<Error> SimulationView::replace_run(std::string_view setting, const
     // A slider's second value finds the run empty already, but must not erase the first one's notice.
     const std::string_view started_over = stage_texts::setting_started_over.view();
     if (has_played() || notice().starts_with(started_over)) news = started_over;
-    RunRecipe next = empty_run_with(*changed);
-    start_instead(next, begin_replacement());
+    RunRecipe played = played_run();
+    played.moves.push_back({played.end, {std::string{setting}, value}});
+    start_instead(settings_to_keep(played, *changed), begin_replacement());
   }
   show_notice(joined(news, adjustment));
   is_notice_of_replay_ = replays;
@@ -144,8 +136,7 @@ bool SimulationView::take_back_moves(std::size_t kept) {
 bool SimulationView::take_back_replacement() {
   Replacement replacement = std::move(replaced_.back());
   replaced_.pop_back();
-  run_.settings().use(std::move(replacement.settings));
-  run_.timeline().exchange(replacement.before);
+  run_.exchange(replacement.settings, replacement.before);
   run_.timeline().on_jump();
   return replacement.continues_gesture;
 }
@@ -188,9 +179,10 @@ void SimulationView::finish_replacement(Replacement replacement) {
   replaced_.push_back(std::move(replacement));
 }
 
-RunRecipe SimulationView::empty_run_with(const Model& chosen) const {
-  RunRecipe next{run_.settings().for_simulation()};
-  carry_settings(played_run(), chosen, Carry::all_settings, next.settings);
+InitialSettings SimulationView::settings_to_keep(const RunRecipe& played,
+                                                 const Model& chosen) const {
+  InitialSettings next = run_.settings().authors();
+  carry_settings(played, chosen, Carry::all_settings, next);
   return next;
 }
 
@@ -205,20 +197,18 @@ std::string SimulationView::replay_with(const Model& chosen) {
   replacement.original = follows_replay ? *latest->original : played;
   if (follows_replay) replacement.played_on = latest->played_on + position.at - latest->after.at;
 
-  RunRecipe next{run_.initial()};
-  carry_settings(played, chosen, Carry::replaying_settings, next.settings);
-  const SkippedMoves skipped = start_instead(next, std::move(replacement));
+  InitialSettings next = run_.initial();
+  carry_settings(played, chosen, Carry::replaying_settings, next);
+  const SkippedMoves skipped = start_instead(std::move(next), std::move(replacement));
   if (skipped.count == 0 && !has_actions(run_.model(), run_.timeline().past())) return {};
   return replay_notice(skipped);
 }
 
-SkippedMoves SimulationView::start_instead(RunRecipe& next, Replacement replacement) {
+SkippedMoves SimulationView::start_instead(InitialSettings next, Replacement replacement) {
   // Once every value is back at the author's, Restore Defaults has nothing to restore.
-  InitialSettings authors = run_.settings().for_simulation();
-  if (spelled_out(run_.sim(), next.settings) == spelled_out(run_.sim(), authors))
-    next.settings = std::move(authors);
+  if (are_alike(run_.sim(), next, run_.settings().authors())) next = run_.settings().authors();
   tasks_.leave(false);
-  run_.start(next);
+  run_.start(std::move(next));
   SkippedMoves skipped;
   if (replacement.original) {
     skipped = replay_moves(run_.sim(), *replacement.original, run_.timeline());

@@ -50,7 +50,7 @@ class SimulationView {
   /// Whether time has passed, or the learner has done more than choose settings.
   bool has_played() const;
 
-  /// Starts a new run with the learner's settings, in the goal that they were playing.
+  /// Starts a new run with the learner's settings.
   void start_over();
   /// Changes a setting whose effect is `replays_moves` or `starts_over`.
   std::optional<Error> replace_run(std::string_view setting, const Value& value, Effect effect);
@@ -78,9 +78,9 @@ class SimulationView {
   Replacement begin_replacement();
   void finish_replacement(Replacement replacement);
   // `chosen` is a model that has the learner's settings.
-  RunRecipe empty_run_with(const Model& chosen) const;
+  InitialSettings settings_to_keep(const RunRecipe& played, const Model& chosen) const;
   std::string replay_with(const Model& chosen);
-  SkippedMoves start_instead(RunRecipe& next, Replacement replacement);
+  SkippedMoves start_instead(InitialSettings next, Replacement replacement);
   bool take_back_moves(std::size_t kept);
   bool take_back_replacement();
 

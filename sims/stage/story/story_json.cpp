@@ -35,6 +35,7 @@ void write_listed(Json& json, const StoryRecord& record, const tasks::Task& task
     json.key("terms").array([&] {
       for (const std::string_view term : terms) json.value(term);
     });
+    if (task.is_bonus) json.member("isBonus", true);
     json.member("asks", task.asks());
     json.member("answered", record.has(id, Flag::right) || record.has(id, Flag::wrong));
     json.member("correct", record.has(id, Flag::right));
@@ -46,10 +47,11 @@ void write_listed(Json& json, const StoryRecord& record, const tasks::Task& task
   add_terms(all_terms, record.conclusion(id));
 }
 
-void write_answers(Json& json, std::span<const Text> answers) {
+void write_answers(Json& json, const TaskPlayer& player) {
+  const tasks::Sentences texts = player.task().sentences();
   json.key("answers").array([&] {
-    for (const Text answer : answers) {
-      if (!answer.empty()) json.value(answer.view());
+    for (const Text answer : texts.answers) {
+      if (!answer.empty()) json.value(with_placeholders_filled(player, answer));
     }
   });
 }
@@ -113,9 +115,8 @@ std::string task_action(const TaskPlayer& player) {
   const std::size_t next = player.index() + 1;
   switch (player.screen()) {
     case TaskPlayer::Screen::task:
-      return !player.is_puzzle()       ? stage_texts::task_do_it
-             : player.has_more_hints() ? stage_texts::task_hint
-                                       : stage_texts::task_show_solution;
+      if (!player.has_hints()) return stage_texts::task_do_it;
+      return player.has_more_hints() ? stage_texts::task_hint : stage_texts::task_show_solution;
     case TaskPlayer::Screen::playing:
       return player.is_paused() ? stage_texts::story_continue : Text{};
     case TaskPlayer::Screen::result:
@@ -142,7 +143,7 @@ void write_why(Json& json, const TaskPlayer& player) {
   const tasks::Sentences texts = player.task().sentences();
   const bool is_won = player.screen() == TaskPlayer::Screen::result;
   Text question = texts.why_question;
-  std::string_view answer = is_won ? texts.why.view() : "";
+  std::string answer = is_won ? with_placeholders_filled(player, texts.why) : "";
   if (player.has_played_on() && !keeps_loss_in_view(player)) {
     question = stage_texts::task_earlier_result;
     answer = player.status().sentence;
@@ -169,12 +170,14 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   json.member("hasMoves", player.has_moves());
   json.member("canUndo", player.can_undo());
   json.key("hints").array([&] {
-    for (const Text hint : player.hints()) json.value(hint.view());
+    for (const Text hint : player.hints()) json.value(with_placeholders_filled(player, hint));
   });
+  json.member("hasHints", player.has_hints());
   json.member("hasMoreHints", player.has_more_hints());
   json.member("canAttack", task.attack && screen == TaskPlayer::Screen::task);
-  if (screen == TaskPlayer::Screen::question) write_answers(json, texts.answers);
-  if (player.answer()) json.member("predicted", texts.answers[*player.answer()].view());
+  if (screen == TaskPlayer::Screen::question) write_answers(json, player);
+  if (player.answer())
+    json.member("predicted", with_placeholders_filled(player, texts.answers[*player.answer()]));
   if (task.budget.most > 0 && (!player.has_played_on() || keeps_loss_in_view(player))) {
     const int used = tasks::Attempt{player.attempt().moves}.count(task.budget.counts);
     json.member("budget", fill(texts.budget, {{"used", used}, {"most", task.budget.most}}));
@@ -185,7 +188,7 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   if (screen != TaskPlayer::Screen::result) return;
   json.member("isSolved", player.story()->is_scored(player.index()) && player.place().is_own);
   if (player.answer()) json.member("correct", *player.answer() + 1 == task.correct);
-  json.member("explanation", words.explanation.view());
+  json.member("explanation", words.explanation);
 }
 
 void write_members(Json& json, const TaskPlayer& player) {

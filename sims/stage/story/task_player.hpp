@@ -131,8 +131,9 @@ class TaskPlayer {
   std::optional<std::size_t> answer() const { return state_.answer; }
   /// The hints that have been opened. They stay open for every later attempt.
   std::vector<Text> hints() const;
+  bool has_hints() const { return !task().sentences().hints.front().empty(); }
   bool has_more_hints() const {
-    return is_puzzle() && record_.hints_opened(task().texts.id) < task().sentences().hints.size();
+    return has_hints() && record_.hints_opened(task().texts.id) < task().sentences().hints.size();
   }
   /// Whether the attempt is the learner's own, rather than a shown solution or a replayed link.
   bool is_own() const { return state_.is_own; }

@@ -3,11 +3,6 @@
 namespace microsims {
 namespace {
 
-std::string with_placeholders_filled(const TaskPlayer& player, Text text) {
-  const bool has_placeholder = text.view().find('{') != std::string_view::npos;
-  return has_placeholder ? player.story()->fill(text, player.model()) : std::string{text.view()};
-}
-
 // Unlike the story's sentences, the model's status line is true on every route.
 std::string model_status(const TaskPlayer& player) {
   const StatusLine status = player.narrator().status_line(player.model());
@@ -26,22 +21,27 @@ std::string note_on_last_move(const TaskPlayer& player) {
 
 }  // namespace
 
+std::string with_placeholders_filled(const TaskPlayer& player, Text text) {
+  const bool has_placeholder = text.view().find('{') != std::string_view::npos;
+  return has_placeholder ? player.story()->fill(text, player.model()) : std::string{text.view()};
+}
+
 TaskWords task_words(const TaskPlayer& player) {
   if (!player.is_in_task()) return {};
   const tasks::Sentences texts = player.task().sentences();
+  const auto filled = [&](Text text) { return with_placeholders_filled(player, text); };
   if (player.screen() == TaskPlayer::Screen::result) {
     if (player.has_played_on()) return {.sentence = model_status(player)};
     return {.sentence = player.status().sentence,
-            .explanation = player.answer() ? texts.explanations[*player.answer()] : Text{}};
+            .explanation = player.answer() ? filled(texts.explanations[*player.answer()]) : ""};
   }
-  const auto filled = [&](Text text) { return with_placeholders_filled(player, text); };
   if (player.screen() == TaskPlayer::Screen::question)
     return {filled(texts.setup), filled(texts.question)};
   const std::vector<Text> hints = player.hints();
   return {.sentence = filled(texts.setup),
           .task = filled(texts.task),
           .note = note_on_last_move(player),
-          .hint = hints.empty() ? Text{} : hints.back()};
+          .hint = hints.empty() ? "" : filled(hints.back())};
 }
 
 std::string task_goal(const TaskPlayer& player) {

@@ -8,12 +8,15 @@
 namespace microsims {
 
 struct TaskWords {
-  std::string sentence{};  // the setup, or the result
-  std::string task{};      // the goal or the question; empty once there is a result
-  std::string note{};      // what the goal says about the last move
-  Text hint{};             // the latest hint that was opened
-  Text explanation{};      // why the learner's prediction was wrong
+  std::string sentence{};     // the setup, or the result
+  std::string task{};         // the goal or the question; empty once there is a result
+  std::string note{};         // what the goal says about the last move
+  std::string hint{};         // the latest hint that was opened
+  std::string explanation{};  // why the learner's prediction was wrong
 };
+
+/// One of the sentences of the task on screen, with its placeholders filled in from the run.
+std::string with_placeholders_filled(const TaskPlayer& player, Text text);
 
 /// Empty unless a task is on screen.
 TaskWords task_words(const TaskPlayer& player);

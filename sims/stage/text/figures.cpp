@@ -36,9 +36,11 @@ std::string localize_digits(std::string_view number, const Separators& separator
       separators.thousands == "." && fraction.size() == 3 && whole.size() > 1;
   const bool is_hash = whole.size() > 9;  // assume so for ten or more digits
   if (!is_plain || already_localized || is_hash) return std::string{number};
+  // With a period as the separator, "1.000" would pass for a fraction, so four digits stay together.
+  const bool is_grouped = whole.size() > 4 || separators.thousands == ",";
   std::string text;
   for (std::size_t i = 0; i < whole.size(); ++i) {
-    if (i > 0 && whole.size() > 4 && (whole.size() - i) % 3 == 0) text += separators.thousands;
+    if (i > 0 && is_grouped && (whole.size() - i) % 3 == 0) text += separators.thousands;
     text += whole[i];
   }
   if (!fraction.empty()) append(text, {separators.decimal, fraction});
@@ -69,7 +71,7 @@ bool has_long_number(std::string_view text) {
   int digits = 0;
   for (const char c : text) {
     digits = c >= '0' && c <= '9' ? digits + 1 : 0;
-    if (digits == 5) return true;
+    if (digits == 4) return true;
   }
   return false;
 }

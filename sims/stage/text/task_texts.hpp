@@ -20,7 +20,7 @@ struct Sentences {
   std::array<Text, 3> answers{};       // ID_answer_1, ...
   std::array<Text, 3> explanations{};  // ID_explanation_1, ...: one for each wrong answer
 
-  std::array<Text, 2> hints{};  // ID_hint_1 and ID_hint_2
+  std::array<Text, 2> hints{};  // ID_hint_1 and ID_hint_2: for a puzzle, or a figure's goal
   Text budget{};                // ID_budget: "Reads: {used} of {most}"
   Text broke{};                 // ID_broke: captions the task's picture in the recap
 };

@@ -147,18 +147,33 @@ std::optional<Error> validate_command(const Model& model, const Command& command
                : model.controls().validate(command.id, command.value);
 }
 
-std::optional<Milliseconds> time_until_enabled(const Model& model, std::string_view control) {
+namespace {
+
+std::optional<Milliseconds> wait_for(const Model& model, std::string_view control,
+                                     bool (*may_pass)(const Model&)) {
   const Control* found = model.controls().find(control);
   if (!found) return std::nullopt;
   if (found->is_enabled()) return 0ms;
   constexpr double step_seconds = 0.1;
   constexpr int most_steps = 80;
   const auto ahead = model.copy();
-  for (int step = 0; step < most_steps && ahead->moving(); ++step) {
+  for (int step = 0; step < most_steps && ahead->moving() && may_pass(*ahead); ++step) {
     ahead->advance(step_seconds * ahead->time_scale());
     if (ahead->controls().find(control)->is_enabled()) return ahead->now() - model.now();
   }
   return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<Milliseconds> time_until_enabled(const Model& model, std::string_view control) {
+  return wait_for(model, control, [](const Model&) { return true; });
+}
+
+std::optional<Milliseconds> animation_before(const Model& model, std::string_view control) {
+  return wait_for(model, control, [](const Model& ahead) {
+    return !ahead.is_playing_run() && ahead.moment().empty();
+  });
 }
 
 void apply_command(Model& model, const Command& command) {

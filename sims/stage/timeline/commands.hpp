@@ -62,6 +62,9 @@ std::optional<Error> validate_command(const Model& model, const Command& command
 /// How long the model must run before this control is enabled, if that takes no more than a few seconds
 /// of playback.
 std::optional<Milliseconds> time_until_enabled(const Model& model, std::string_view control);
+/// The same, but only if that wait is an animation: neither a run (Model::is_playing_run()) nor the
+/// reader's turn (Model::moment()).
+std::optional<Milliseconds> animation_before(const Model& model, std::string_view control);
 
 /// Adds a command to the model's event log and carries it out. The command must be valid.
 void apply_command(Model& model, const Command& command);

@@ -81,7 +81,7 @@ void attempt(Canvas& canvas, const Model& model, const Thing& thing, const Comma
     return refuse(canvas, thing, stage_texts::task_budget_spent, offset);
   // A command that only has to wait for an animation goes through. See Session::skip_until_enabled().
   if (access(canvas, model, command) != Access::open &&
-      time_until_enabled(model, command.id).value_or(0ms) == 0ms)
+      animation_before(model, command.id).value_or(0ms) == 0ms)
     return refuse(canvas, thing, why_refused(model, command), offset);
   command.value ? canvas.set(command.id, *command.value) : canvas.press(command.id);
   Pointer::Gestures& gestures = canvas.input().gestures;

@@ -1,4 +1,4 @@
-// `announcements SIM` starts each goal of a figure, takes what it offers, and prints what a screen reader is told:
+// `announcements SIM` starts a figure's first goal, takes what it offers, and prints what a screen reader is told:
 //
 //   > heal                        the reader's move
 //   The two leaders disagree.     a response
@@ -19,7 +19,7 @@ using namespace microsims;
 
 namespace {
 
-constexpr int max_moves_per_goal = 4;
+constexpr int max_moves = 5;
 constexpr int max_seconds_per_move = 90;
 
 void print_line(const std::string& line) {
@@ -39,7 +39,6 @@ std::optional<Command> next_move(const Session& session) {
   const GoalCard card = Presenter{session}.goals();
   if (card.status.is_final()) return std::nullopt;
   if (card.first_move) return card.first_move;
-  if (card.action) return Command{card.action->id, {}};
   const StatusLine status = play::narrated(session).status_line();
   const Control* control = session.find(status.control);
   if (!control || !control->is_enabled()) return std::nullopt;
@@ -59,8 +58,6 @@ bool listen_until_rest(const Session& session, play::Listener& listener) {
       is_brief = is_brief && response.size() <= Announcer::longest;
     }
     for (const std::string& offer : listener.offers) print_line("? " + offer);
-    // A goal's task answers the move that starts it.
-    if (session.model().marks_in_goal().empty() && !listener.offers.empty()) is_answered = true;
     listener.heard.clear();
     listener.offers.clear();
   }
@@ -90,18 +87,20 @@ int main(int count, char** arguments) {
   Session session{*sim, 1};
   SessionBuilder{session}.open("");
   play::Listener listener{session};
-  for (int goal = 1; goal <= Model::goal_count; ++goal) {
-    std::optional<Command> move = Command{session.model().goal_button(goal).id, {}};
-    for (int made = 0; move && made <= max_moves_per_goal; ++made) {
-      const std::string text = command_text(*move);
-      print_line("> " + text);
-      if (session.perform_gesture({&*move, 1}) || !listen_until_rest(session, listener)) {
-        std::fprintf(stderr, "%s was refused, or got no brief response\n", text.c_str());
-        return 1;
-      }
-      print_line("");
-      move = next_move(session);
+  session.goals().start(0);
+  print_line("> start the goal");
+  (void)listen_until_rest(session, listener);
+  print_line("");
+  for (int made = 0; made < max_moves; ++made) {
+    const std::optional<Command> move = next_move(session);
+    if (!move) break;
+    const std::string text = command_text(*move);
+    print_line("> " + text);
+    if (session.perform_gesture({&*move, 1}) || !listen_until_rest(session, listener)) {
+      std::fprintf(stderr, "%s was refused, or got no brief response\n", text.c_str());
+      return 1;
     }
+    print_line("");
   }
   print_summary(play::narrated(session).summary());
   return 0;

@@ -71,6 +71,7 @@ std::uint32_t seed_of_page(const play::Draw& draw) {
 // The settings that somebody leaves behind, some of them after a little play.
 std::string settings_link(const Sim& sim, const play::Draw& draw) {
   Session session{sim, seed_of_page(draw)};
+  session.navigator().show_simulation();
   for (std::uint32_t i = draw(8) + 1; i > 0; --i) {
     std::vector<const Control*> settings;
     for (const Control* control : play::usable_in_run(session)) {
@@ -90,6 +91,7 @@ std::string settings_link(const Sim& sim, const play::Draw& draw) {
 // A page that an author gave some settings, played for a while; at times somebody went back.
 std::string moment_link(const Sim& sim, const play::Draw& draw) {
   Session session{sim, seed_of_page(draw)};
+  std::string page = phrase({"story=0&seed=", session.run().initial().seed});
   std::vector<std::string> ids;
   for (const Control* control : session.controls()) {
     if (is_setting(session, *control)) ids.push_back(control->id);
@@ -103,12 +105,9 @@ std::string moment_link(const Sim& sim, const play::Draw& draw) {
       use(author, control, draw);
       chosen.set(id, text_of(author.find(id)->value()));
     }
-    // A page applies its URL in this order, and one setting can undo another.
-    for (const Control* control : author.run().controls_as_declared()) {
-      if (const auto text = chosen.value_of(control->id))
-        (void)SessionBuilder{session}.set_initial(control->id, *text);
-    }
+    for (const auto& [id, text] : chosen.values) append(page, {"&", id, "=", encoded(text)});
   }
+  (void)SessionBuilder{session}.open(page);
   for (std::uint32_t i = draw(9) + 2; i > 0; --i) {
     use(session, choose(session, draw), draw);
     wait(session, draw);

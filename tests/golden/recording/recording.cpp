@@ -99,11 +99,14 @@ class Recorder {
 
   void play_a_move() {
     const std::uint32_t kind = draw(20);
-    const GoalCard card = Presenter{*session_}.goals();
-    if (kind < 2 && !card.goals.empty()) {
-      const std::string id = card.goals[draw(Model::goal_count)].button->id;
-      (void)session_->press(id);
-      observe("start " + id);
+    if (kind < 2 && !Presenter{*session_}.goals().goals.empty()) {
+      const std::uint32_t goal = draw(tasks::Goals::count + 1);
+      if (goal < tasks::Goals::count) {
+        session_->goals().start(goal);
+      } else {
+        session_->goals().leave();
+      }
+      observe(phrase({"goal ", goal}));
     } else if (kind < 9) {
       use_a_target();
     } else if (kind < 18) {

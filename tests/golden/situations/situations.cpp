@@ -113,18 +113,9 @@ class Examples {
     }
   }
 
-  // Goals and main controls come up more often than the rest, because they lead through the lesson.
+  // Main controls come up more often than the rest, because they lead through the lesson.
   static void make_move(Session& session, const play::Draw& draw) {
     const std::uint32_t kind = draw(3);
-    const GoalCard card = Presenter{session}.goals();
-    if (kind == 0 && card.action) {
-      (void)session.press(card.action->id);
-      return;
-    }
-    if (kind == 0 && !card.started && !card.goals.empty()) {
-      (void)session.press(card.goals[draw(Model::goal_count)].button->id);
-      return;
-    }
     std::vector<const Control*> usable = play::usable_in_run(session);
     std::vector<const Control*> main = usable;
     std::erase_if(main,
@@ -147,7 +138,8 @@ class Examples {
     std::vector<std::string> warnings;
     const auto session = open_link(sim_, link, warnings);
     const play::Narrated run = play::narrated(*session);
-    const std::string goal = Presenter{*session}.goals().status.sentence;
+    const std::string goal =
+        sim_.goals ? sim_.goals().experiment.judge(session->model()).sentence : "";
     const std::string spoken = run.response().value_or("");
     std::printf("%s %s\n  status: %s\n", name.c_str(), link.c_str(), run.prompt().c_str());
     if (!goal.empty()) std::printf("  goal:   %s\n", goal.c_str());

@@ -113,8 +113,7 @@ void print_task(const Sim& sim, const tasks::Task& task) {
   const auto observe = [&] {
     transcript.print_marks();
     const TaskWords words = task_words(session.tasks());
-    transcript.print_sentences(
-        {words.sentence, words.task, std::string{words.hint.view()}, words.note});
+    transcript.print_sentences({words.sentence, words.task, words.hint, words.note});
   };
   const auto has_result = [&] { return player.screen() == TaskPlayer::Screen::result; };
   observe();

@@ -79,7 +79,7 @@ TEST_CASE("A session adds reset, the timeline and, with questions, Experiments",
 
 TEST_CASE("Reset brings back the settings of the beginning, not the defaults", "[session]") {
   Session session{countdown, 1};
-  REQUIRE_FALSE(SessionBuilder{session}.set_initial("from", "7"));
+  REQUIRE(SessionBuilder{session}.open("from=7").warnings.empty());
   REQUIRE_FALSE(session.set("from", 2.0));
   REQUIRE_FALSE(session.advance(1));
   CHECK(left(session) == "1 seconds left");
@@ -89,8 +89,7 @@ TEST_CASE("Reset brings back the settings of the beginning, not the defaults", "
 
 TEST_CASE("A bad setting at the beginning is refused and leaves the default", "[session]") {
   Session session{countdown, 1};
-  CHECK(SessionBuilder{session}.set_initial("from", "70"));
-  CHECK(SessionBuilder{session}.set_initial("form", "7"));
+  CHECK(SessionBuilder{session}.open("from=70&form=7").warnings.size() == 1);
   session.reset();
   CHECK(left(session) == "3 seconds left");
 }
@@ -132,7 +131,7 @@ TEST_CASE("Every change that was asked for is counted, a refused one is not", "[
 
 TEST_CASE("Speed lets more or less simulated time pass on the wall clock", "[session]") {
   Session session{countdown, 1};
-  REQUIRE_FALSE(SessionBuilder{session}.set_initial("from", "10"));
+  REQUIRE(SessionBuilder{session}.open("from=10").warnings.empty());
   session.reset();
   REQUIRE_FALSE(session.set("speed", std::string{"5"}));
   session.tick(1);

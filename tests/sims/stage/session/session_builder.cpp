@@ -33,18 +33,25 @@ TEST_CASE("A seed that isn't a 32-bit whole number is 1", "[session]") {
 }
 
 TEST_CASE("A decimal comma counts as a point, unless it could group digits", "[session]") {
-  CHECK(with_decimal_point("1,5") == "1.5");
-  CHECK(with_decimal_point("-0,125") == "-0.125");
-  CHECK(with_decimal_point("1500,125") == "1500.125");
-  CHECK(with_decimal_point("one,two") == "one,two");
-  for (const char* text : {"1,500", "-12,000", "1.000,5", "1,000,000", ",5"})
-    CHECK_FALSE(with_decimal_point(text));
+  const auto fraction = [](const char* text) { return as_decimal(text, Fractions::possible); };
+  CHECK(fraction("1,5") == "1.5");
+  CHECK(fraction("-0,125") == "-0.125");
+  CHECK(fraction("1500,125") == "1500.125");
+  CHECK(fraction("2.341") == "2.341");
+  CHECK(fraction("one,two") == "one,two");
+  for (const char* text : {"1,500", "-12,000", "1.000,5", ",5"}) CHECK_FALSE(fraction(text));
+
+  const auto whole = [](const char* text) { return as_decimal(text, Fractions::impossible); };
+  for (const char* text : {"$1,000", "$1.000", "$1000"}) CHECK(whole(text) == "1000");
+  for (const char* text : {"1,000,000", "1.000.000"}) CHECK(whole(text) == "1000000");
+  for (const char* text : {"2.000", "10.000", "10,000"}) CHECK_FALSE(whole(text));
+  CHECK(whole("7.0") == "7.0");
 
   CHECK(SafeUrl{"dial=7,0"}.dial() == 7);
   CHECK(SafeUrl{"do=pull@0&at=0,5"}.session.timeline().now() == 500ms);
   const SafeUrl ambiguous{"dial=7,000"};
   REQUIRE(ambiguous.opened.warnings.size() == 1);
-  CHECK(ambiguous.opened.warnings[0].kind == UrlWarning::Kind::ambiguous_comma);
+  CHECK(ambiguous.opened.warnings[0].kind == UrlWarning::Kind::ambiguous_number);
   CHECK(ambiguous.dial() == 0);
 }
 
@@ -52,7 +59,7 @@ TEST_CASE("A URL's invalid parameters are named, and the others still apply", "[
   const SafeUrl url{"only=nothing&locks=9&dial=7&pull=1&time=3&task=none&progress=x"};
   std::vector<std::string> named;
   for (const UrlWarning& warning : url.opened.warnings) named.push_back(warning.parameter);
-  CHECK(named == std::vector<std::string>{"only", "locks", "task", "progress"});
+  CHECK(named == std::vector<std::string>{"locks", "only", "task", "progress"});
   CHECK(url.dial() == 7);
   CHECK(url.session.run().is_empty());  // neither a button nor the time is a setting
 }

@@ -179,8 +179,8 @@ TEST_CASE("A sim can open in the Simulation view, where commands finish no step"
 TEST_CASE("Only the story gets the settings of its first step", "[views]") {
   const Sim& sim = revised_safe_sim();
   CHECK(locks_of(Session{sim, 1}) == 2);
-  for (const char* query :
-       {"?story=1", "?task=open", "?figure=1", "?guide=1&speed=2", "?story=1&dial=0"}) {
+  for (const char* query : {"?story=1", "?task=open", "?figure=1", "?guide=1&speed=2",
+                            "?story=1&dial=0", "?story=1&dial=3&locks=3"}) {
     INFO(query);
     const auto session = play::open(sim, query);
     CHECK((session->navigator().current_task() == "open" && locks_of(*session) == 2));
@@ -189,10 +189,9 @@ TEST_CASE("Only the story gets the settings of its first step", "[views]") {
     session->reset();
     CHECK((session->navigator().current_task() == "open" && locks_of(*session) == 2));
     session->navigator().show_simulation();
-    CHECK(locks_of(*session) == 1);
+    CHECK(locks_of(*session) == (std::string_view{query}.ends_with("locks=3") ? 3 : 1));
   }
-  for (const char* query :
-       {"", "?story=0", "?story=1&dial=3", "?story=1&explore=true", "?story=1&do=knock@0"}) {
+  for (const char* query : {"", "?story=0", "?story=1&explore=true", "?story=1&do=knock@0"}) {
     INFO(query);
     const auto session = play::open(sim, query);
     CHECK((session->simulation().is_on_screen() && locks_of(*session) == 1));
