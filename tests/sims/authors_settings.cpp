@@ -25,7 +25,7 @@ std::string random_settings(const Sim& sim, distributed::Generator& rng) {
   for (const Control& control : model->controls().all()) {
     const bool is_of_example = is_listed(control.id, sim.tasks().authors_example);
     if (control.kind == ControlKind::button || !control.is_enabled()) continue;
-    if (!is_of_example && (!control.declared_effect || draw(2) == 0)) continue;
+    if (!is_of_example && (!survives_reset(control) || draw(2) == 0)) continue;
     if (control.kind == ControlKind::choice && control.choices().empty()) continue;
     const Value value = play::random_value(control, draw).value_or(control.value());
     if (!model->controls().set(control.id, value)) query += query_parameter(control, value);

@@ -179,11 +179,10 @@ TEST_CASE("Reset makes a figure's run short enough to share again", "[all-sims][
     if (number > 1) return;
     const auto session = play::open(sim, "");
     std::string query;
-    const std::string button{sim.goals().experiment.first_move};
-    for (std::size_t moves = 0; moves <= max_link_commands; moves += 2) {
-      play::press(*session, button);
-      if (!session->find(clear_run_command)) REQUIRE_FALSE(session->advance(play::long_enough));
-      play::press(*session, session->find(clear_run_command) ? clear_run_command : button);
+    distributed::Generator rng{1};
+    while (session->timeline().commands().size() <= max_link_commands) {
+      play::use_any(*session, rng);
+      REQUIRE_FALSE(session->advance(0.1));
     }
     REQUIRE(moment_query(*session, query));
     session->clear_run();

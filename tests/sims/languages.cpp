@@ -3,6 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <functional>
 #include <map>
+#include <regex>
 #include <set>
 
 #include "play.hpp"
@@ -280,7 +281,9 @@ TEST_CASE("In another language a run has the same links, and the same states but
     for (std::size_t i = 0; i < english.size(); ++i) {
       INFO(sim->id << " " << english[i].first);
       REQUIRE(other[i].first == english[i].first);
-      REQUIRE(unmasked(other[i].second) == english[i].second);
+      // Each language groups digits in its own way, and unmasked() drops its separators.
+      static const std::regex separator{R"((\$\d+),(?=\d{3}))"};
+      REQUIRE(unmasked(other[i].second) == std::regex_replace(english[i].second, separator, "$1"));
     }
   }
 }

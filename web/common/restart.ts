@@ -1,26 +1,22 @@
 // Starts a page over after an erasure, since the learner's work is also in its memory and perhaps in its URL.
 
 import { catchUpWithErasure, predatesErasure, stopStoring } from './browser-storage';
+import { reloadAs } from './hand-over';
 import { embedded } from './host-page';
 import { PARAMETERS } from './stored';
-import { hostQuery, isReopened, navigationOf, repairedQuery } from './url';
+import { navigationOf, repairedQuery } from './url';
 
-/** A frame keeps what its host asked for, such as a run to start from. A change of language replaces that URL. */
-function queryWithoutWork(): string {
-  const cameFromItself = document.referrer.split('?')[0] === location.origin + location.pathname;
-  if (embedded && (isReopened() || !cameFromItself)) return hostQuery();
-  return hostQuery()
-    .split('&')
-    .filter((parameter) => !PARAMETERS.includes(parameter.split('=')[0]!))
-    .join('&');
+/** A link from Share may be the erased work. A frame's URL has only what its host asked for. */
+function urlWithoutWork(): string {
+  const parameters = repairedQuery(location).split('&');
+  const kept = parameters.filter((parameter) => !PARAMETERS.includes(parameter.split('=')[0]!));
+  return embedded || kept.length === parameters.length ? location.href : `${location.pathname}#${kept.join('&')}`;
 }
 
 export function restartPage(): void {
   stopStoring();
-  const query = queryWithoutWork();
-  if (query !== repairedQuery(location)) history.replaceState(null, '', `${location.pathname}#${query}`);
   window.onbeforeunload = null; // the editor would offer to keep a program that it couldn't save
-  location.reload();
+  reloadAs(urlWithoutWork());
 }
 
 /** Every page that shows or stores a learner's work calls this once, before it reads any. */

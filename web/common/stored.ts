@@ -37,11 +37,12 @@ export const TAB = [
   'microsims-zoom', // screen/zoom.ts
 ] as const;
 
-/** The URL parameters in which a link or a change of language leaves a learner's work in the address bar. */
+/** The URL parameters in which a link from Share leaves a learner's work in the address bar. */
 export const PARAMETERS = ['program', 'progress', 'do', 'at', 'play'];
 
 // Two more things outlast a page. While storage is blocked, window.name carries unsaved work to our next page
-// (site/carry-work.ts). history.state marks a page that is retrying its download (module/module.ts).
+// (site/carry-work.ts). history.state marks a page that is retrying its download (module/module.ts), and
+// takes a run along to another language (hand-over.ts).
 
 export type LocalKey = `${(typeof PROGRESS | typeof WRITING | typeof SETTINGS)[number]}${string}`;
 export type TabKey = `${(typeof TAB)[number]}${string}`;

@@ -3,7 +3,9 @@
 //
 // The engine interprets the parameters (sims/stage/session/session_builder.hpp).
 
+import { borrowingParameters, simIdIn } from './borrowing';
 import { withDecimalPoint } from './decimal';
+import { handedOverQuery } from './hand-over';
 import { MAX_LINK_LENGTH } from './limits';
 
 /** Common servers reject URLs much longer than this. */
@@ -72,35 +74,45 @@ function plainCommands(raw: string): string {
 export const navigationOf = ({ performance }: Window) =>
   performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined;
 
-/**
- * This page's parameters. Some servers redirect "main.html?w=2" to "main" and drop the query. In a same-origin iframe,
- * the query can be recovered from the `src` attribute.
- */
-export function pageQuery(): string {
-  const src = (frameElement as HTMLIFrameElement | null)?.src;
-  const lostQuery = src && navigationOf(window)?.redirectCount && !/[?#]/.test(location.href) && new URL(src).search;
-  if (lostQuery) history.replaceState(history.state, '', lostQuery);
-  return repairedQuery(location);
+/** The parameters that the sim opens with. */
+export const pageQuery = (): string => handedOverQuery() ?? urlQuery();
+
+/** The parameters of this page's URL, with whatever a same-origin frame's `src` has to add. */
+export function urlQuery(): string {
+  const frame = frameElement as HTMLIFrameElement | null;
+  if (!frame?.src) return repairedQuery(location);
+  const src = new URL(frame.src);
+  // Some servers redirect "main.html?w=2" to "main" and drop the query.
+  if (src.search && navigationOf(window)?.redirectCount && !/[?#]/.test(location.href))
+    history.replaceState(history.state, '', src.search);
+  const query = repairedQuery(location);
+  const link = new URLSearchParams(query);
+  // Without embed.js, the browser itself follows a link whose `target` is the frame's name.
+  const isTargeted = frame.name && frame.getRootNode() === frame.ownerDocument && repairedQuery(src) !== hostQuery();
+  if (!isTargeted || link.has('defaults')) return query;
+  const isSameSim = simIdIn(src.href) === simIdIn(location.href);
+  return (query + borrowingParameters(link, new URLSearchParams(repairedQuery(src)), isSameSim)).replace(/^&/, '');
 }
 
 /**
- * The query and fragment with which a scored page loads itself again, as in "?0&lang=de#score=puzzles". The first value
+ * The query and fragment with which a page loads itself again, as in "?0&lang=de#score=puzzles". The first value
  * of a parameter counts, so the `changes` win while the host's `query` stays intact. The zeros mark such a URL. Their
  * number alternates, because a browser doesn't reload for a link to the same URL.
  */
 export const reopenedQuery = (query: string, changes: Record<string, string>): string =>
   `?${location.search.startsWith('?0&') ? '00' : '0'}&${new URLSearchParams(changes)}#${query}`;
 
-export const isReopened = (): boolean => /^\?00?&/.test(location.search) && location.hash.includes('=');
+export const isReopened = (): boolean => /^\?00?&/.test(location.search) && location.href.includes('#');
 
 /** The parameters that the page was first opened with, whatever the learner has changed since. */
 export const hostQuery = (): string => repairedQuery(isReopened() ? { search: '', hash: location.hash } : location);
 
 /**
- * Reloads the page when its parameters no longer match `query`, since browsers don't reload for a new fragment. A plain
+ * Reloads the page when its parameters have changed, since browsers don't reload for a new fragment. A plain
  * anchor such as "#licences" keeps the current run.
  */
-export function reloadOnQueryChange(query: string): void {
+export function reloadOnQueryChange(): void {
+  const query = repairedQuery(location);
   addEventListener('hashchange', () => {
     if (!/^#[\w-]+$/.test(location.hash) && repairedQuery(location) !== query) location.reload();
   });

@@ -9,7 +9,7 @@
 //
 // An iframe is looked up when it sends a message, so a single-page app doesn't need to call anything after navigating.
 
-import { addStyles, adoptFrame, probeFrames, frameOf, connectedFrames, navigate, sims, postToSim } from './frames';
+import { addStyles, adoptFrame, probeFrames, frameOf, connectedFrames, borrowFrame, sims, postToSim } from './frames';
 import { replayKey } from './keys';
 import { HOST_CSS, togglePrintImages } from './print';
 import { fitAll, resizeFrame, sendWindowHeight } from './height';
@@ -47,7 +47,7 @@ function onLinkClick(event: MouseEvent): void {
   if (!sim || event.ctrlKey || event.metaKey) return;
   event.preventDefault();
   if (sim instanceof SimElement) sim.play(link.href);
-  else navigate(frameOf(sim), link.href);
+  else borrowFrame(frameOf(sim), link.href);
   sim.scrollIntoView({ block: 'nearest' });
 }
 

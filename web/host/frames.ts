@@ -1,5 +1,6 @@
 // Helpers for the sims on a host page, both plain iframes and <micro-sim> elements.
 
+import { borrowingParameters, simIdIn } from '../common/borrowing';
 import { element } from '../common/element';
 
 /** The iframes whose sim has sent at least one message. */
@@ -32,8 +33,7 @@ const requestedUrls = new WeakMap<HTMLIFrameElement, string>();
 /** The URL that the iframe was last told to load. */
 export const frameUrl = (frame: HTMLIFrameElement): string => requestedUrls.get(frame) ?? frame.src;
 
-/** The id of a sim is the name of its folder. */
-const simIdOf = (frame: HTMLIFrameElement) => /([^/]*)\/[^/]*$/.exec(frameUrl(frame).split(/[?#]/)[0]!)?.[1];
+const simIdOf = (frame: HTMLIFrameElement) => simIdIn(frameUrl(frame));
 
 export function postToSim(frame: HTMLIFrameElement, message: object): void {
   frame.contentWindow?.postMessage({ type: 'microsim', id: simIdOf(frame), ...message }, '*');
@@ -51,6 +51,21 @@ export const settingsFromUrl = (href: string): URLSearchParams =>
   parseSettings(href.replace(/^[^?#]*/, '').replace('#', '&'));
 
 let reloadCount = 0;
+
+/** The URL that the author gave each plain iframe, and the `src` that navigate() has left it with. */
+const authorsUrls = new WeakMap<HTMLIFrameElement, { url: string; src: string }>();
+
+/** Plays a link in a plain iframe, which keeps its look and its author's settings. */
+export function borrowFrame(frame: HTMLIFrameElement, link: string): void {
+  const known = authorsUrls.get(frame);
+  const url = known?.src === frame.src ? known.url : frame.src;
+  navigate(
+    frame,
+    link,
+    borrowingParameters(settingsFromUrl(link), settingsFromUrl(url), simIdIn(link) === simIdIn(url)),
+  );
+  authorsUrls.set(frame, { url, src: frame.src });
+}
 
 /**
  * Navigates an iframe without adding a history entry, so the Back button still leaves the host page. `extraParams`

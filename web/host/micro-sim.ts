@@ -8,6 +8,7 @@
 
 import { DATA_SIMS_ADVICE, diagnoseMissingSim } from './diagnose';
 import { attempt } from '../common/attempt.mjs';
+import { borrowingParameters, simIdIn } from '../common/borrowing';
 import { element, setHidden } from '../common/element';
 import { countEarlierTwins, TWIN_NAME } from '../common/twins';
 import { lacksEndTag } from './end-tag';
@@ -33,9 +34,6 @@ const GLOBAL_ATTRIBUTES = /^(id|class|style|title|slot|part|hidden|inert|dir|rol
 /** Parameters that only apply at startup. Changing one reloads the sim. */
 const STARTUP_PARAMS =
   /^(name|link-version|seed|do|at|play|guide|score|story|task|figure|progress|fuzz|paused|timeline|goals|accent|theme|scale|renderer|lang)$/;
-
-/** Display parameters that a link inherits from the element unless it sets them itself. */
-const DISPLAY_PARAMS = ['only', 'figure', 'timeline', 'goals', 'accent', 'theme', 'scale', 'renderer', 'lang'];
 
 const STYLES = `:host{display:block;width:-moz-available;width:-webkit-fill-available}
 :host([hidden]),[hidden]{display:none!important}
@@ -152,22 +150,20 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     else this.setAttribute('play', `${value}`);
   }
 
-  /**
-   * Loads a link to a run, adding this element's display parameters. The link overrides the other attributes until one
-   * changes.
-   */
+  /** Loads a link, which keeps this element's look and can give its settings back. */
   #play(url: string): void {
-    const wanted = (this.#sentSettings = this.#wantedSettings());
-    const inheritedParams = DISPLAY_PARAMS.filter((name) => wanted.has(name) && !settingsFromUrl(`${url}`).has(name));
+    const wanted = this.#wantedSettings();
+    const isSameSim = simIdIn(new URL(url, document.baseURI).href) === wanted.get('name');
+    this.#open(url, borrowingParameters(settingsFromUrl(`${url}`), wanted, isSameSim));
+  }
+
+  #open(url: string, extraParams = ''): void {
+    this.#sentSettings = this.#wantedSettings();
     this.#ready = false;
     this.#showError();
     this.#loadAttempt = {};
     this.#visibilityObserver.observe(this.#frame);
-    navigate(
-      this.#frame,
-      url,
-      inheritedParams.map((name) => `&${name}=${encodeURIComponent(wanted.get(name)!)}`).join(''),
-    );
+    navigate(this.#frame, url, extraParams);
   }
 
   /** Handles a message from the sim. */
@@ -261,7 +257,7 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
       fixedHeight(frame) ||
       `${((settings.figure ? 0 : HEIGHTS[name]) || 520) * +(settings.scale ?? '1').replace(',', '.')}px`;
     url.hash = serializeSettings(this.#wantedSettings());
-    this.#play(url.href);
+    this.#open(url.href);
     if (!HEIGHTS[name]) console.error(`There is no sim “${name}”. There are ${Object.keys(HEIGHTS).join(', ')}.`);
   }
 

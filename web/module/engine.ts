@@ -17,7 +17,7 @@ export interface Engine {
    */
   openLink(query: string): string;
   /** Begins what openLink() does, with the parameters that arrange a page (UrlOptions in session_builder.hpp). */
-  beginOpening(query: string, trustsProgram: boolean): void;
+  beginOpening(query: string, book: string, trustsProgram: boolean): void;
   /** Plays a little of the query's run. Returns the progress, which is 1 once nothing is left. */
   continueOpening(): number;
   /** Returns an OpenedUrl as JSON. If some of the run is left, it ends where it has got to. */
@@ -123,6 +123,10 @@ export interface Engine {
   loadTask(id: string): string;
   /** Switches to a view, which is as it was left. Each view has its own run. */
   setView(view: View): void;
+  /** Starts one of a figure's goals, from 0. */
+  startGoal(index: number): void;
+  /** Goes back to the figure, as it was left. */
+  leaveGoal(): void;
   /** Goes to the screen 'finished' of a hands-on story, from anywhere. No work is lost. */
   openRecap(): void;
   /** 'hint' opens a puzzle's next hint. 'solution' is "Do it for me" in a step and "Show a solution" in a puzzle. */
@@ -234,6 +238,8 @@ export type EngineFactory<Callbacks = unknown> = (
 export interface OpenedUrl {
   query: string;
   settings: string[];
+  /** The author's amounts and names, as in "balance=1000&". */
+  example: string;
   unmadeMoves: string[];
   /** Each kind but 'general' is the key of a sentence in page/api/warnings.texts.json. */
   warnings: { kind: 'general' | 'ignored' | 'bad_comma' | 'bad_progress'; parameter: string; reason: string }[];
@@ -275,6 +281,8 @@ export interface TaskState {
   /** Whether it was solved by hand, and whether that was before its solution was ever shown. */
   solved: boolean;
   scored: boolean;
+  /** Set for a puzzle that `score=puzzles` leaves out. */
+  isBonus?: true;
   /** Whether a puzzle's solution has been shown. */
   shown: boolean;
   /** Its conclusion, if the learner has reached it on this page. */
@@ -308,11 +316,14 @@ export interface StoryState {
   why?: { question: string; answer: string };
   /** Every hint of this puzzle that has been opened, in any attempt. */
   hints?: string[];
+  hasHints?: boolean;
   hasMoreHints?: boolean;
   /** A puzzle's budget as a sentence and as numbers. A lost attempt may have used more than the most. */
   budget?: string;
   budgetUsed?: number;
   budgetMost?: number;
+  /** Whether this attempt can earn credit. */
+  isOwn?: boolean;
   hasMoves?: boolean;
   canUndo?: boolean;
   canAttack?: boolean;
@@ -349,23 +360,22 @@ export interface Target {
 /** What changing a setting by hand does to the run. */
 export type SettingEffect = 'applies' | 'replays' | 'restarts' | 'view';
 
-/** See GoalCard in sims/stage/story/goal_card.hpp. */
+/** See GoalCard in sims/stage/session/figure_goals.hpp. */
 export interface Goals {
-  /** Each `id` is a button that starts the goal. */
   all: { id: string; title: string; isDone: boolean }[];
   /** The index of the goal to offer. There is none once all are done. */
   next?: number;
-  /** The first goal's verdict, if free play has just met it. */
-  verdict?: string;
-  started?: {
-    index: number;
+  /** The index of the started goal. The second and third are tasks, which StoryState describes. */
+  started?: number;
+  /** The first goal, while it is started. */
+  experiment?: {
     task: string;
     state: 'open' | 'missed' | 'lost' | 'won';
-    /** A remark on the attempt, or the reason for its verdict. */
+    /** A remark on the run, or the reason for its verdict. */
     note: string;
     hasHand: boolean;
-    /** The id of a button to show with the goal. */
-    action?: string;
+    /** Whether free play has met it, without a press on Start. */
+    isUnasked: boolean;
   };
 }
 

@@ -103,8 +103,9 @@ export class PageUi {
     const popups = new Popups(engine, screen, this.actions);
     this.column = new Column(popups, this.actions.refresh, (color) => engine.spotlight(color));
     this.story = new StoryNarrator(engine, this.actions, parameters);
-    const openPuzzles = this.story.isFigure ? undefined : () => this.story.openPuzzles();
-    if (document.querySelector('.goals')) this.goals = new GoalCard(this.actions, openPuzzles);
+    // A single task has no header, and so no way back from a goal.
+    if (this.story.isFigure) document.querySelector('.goals')?.remove();
+    if (document.querySelector('.goals')) this.goals = new GoalCard(this.story, this.actions.refresh);
     this.viewSwitch = new ViewSwitch((view) => {
       this.narrator = undefined;
       this.story.setView(view);
@@ -124,15 +125,15 @@ export class PageUi {
   }
 
   /** Restores the learner's progress in the story, and from then on remembers and reports it. */
-  async keepProgress(query: string): Promise<void> {
+  async keepProgress(): Promise<void> {
     const { sim, engine, parameters } = this;
-    const memory = new StoryMemory(sim.id, engine, query, parameters.isScored);
+    const memory = new StoryMemory(sim.id, engine, parameters);
     const saveReplay = createReplaySaver(sim.id, engine, (link) => sim.editor?.encode(link) ?? link);
     const score = parameters.isScored
       ? (await import('./guide/guide')).createScorer(sim.id, engine, parameters.scoresPuzzles)
       : undefined;
-    this.story.onChange = (story) => {
-      memory.note(story);
+    this.story.onChange = (story, goals) => {
+      memory.note(story, goals);
       saveReplay(story);
       score?.(story);
     };
@@ -192,7 +193,7 @@ export class PageUi {
     classList.toggle('paused', page.paused);
     const isBorrowed = !!this.narrator || this.isNarratorLoading || !!document.querySelector('.guided');
     this.viewSwitch.show(page.view, page.hasSwitch && !this.parameters.isFigure, isBorrowed);
-    this.goals?.show(isBorrowed || classList.contains('in-experiment') ? undefined : page);
+    this.goals?.show(isBorrowed || classList.contains('in-experiment') ? undefined : page.goals);
     this.layout.show(page, isBorrowed || !!document.querySelector('.status-only, .has-editor'));
     this.reader.changed(reason === 'commanded');
     this.column.finishShowing();

@@ -12,8 +12,17 @@ const say = createTranslator('page', english);
  */
 const LIVE_REGION_DELAY_MS = 100;
 
+/** Like showNotice(), but the reader's first move also dismisses it, so that it doesn't cover the run. */
+export function showUntilFirstMove(sentences: string[]): void {
+  const notice = showNotice(sentences);
+  const dismiss = ({ target }: Event) => {
+    if ((target as Element).closest?.('.scene, .controls, .goals, .story')) notice.remove();
+  };
+  for (const type of ['pointerup', 'click', 'input']) addEventListener(type, dismiss, true);
+}
+
 /** Shows the sentences and any buttons until they are dismissed, in place of an identical notice. */
-export function showNotice(sentences: (string | Node)[], ...buttons: Node[]): void {
+export function showNotice(sentences: (string | Node)[], ...buttons: Node[]): HTMLElement {
   const dismiss = closeButton(say('dismiss'), () => {
     notice.remove();
     document.querySelector<HTMLElement>('.dots')?.focus({ preventScroll: true }); // keyboard users keep their place
@@ -30,4 +39,5 @@ export function showNotice(sentences: (string | Node)[], ...buttons: Node[]): vo
     for (const earlier of notices.children) if (earlier.textContent === notice.textContent) earlier.remove();
     notices.prepend(notice);
   }, LIVE_REGION_DELAY_MS);
+  return notice;
 }

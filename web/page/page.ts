@@ -49,8 +49,7 @@ const UPDATE_INTERVAL_MS = 100;
 
 restartOnErasure();
 const root = document.documentElement;
-const query = pageQuery();
-const parameters = new Parameters(query);
+const parameters = new Parameters(pageQuery());
 const api = new MicroSimApi(meta('microsim'), parameters);
 Object.defineProperty(window, 'microsim', { value: api, enumerable: true });
 
@@ -74,7 +73,7 @@ const ownGuide = waitForHostOffer('microsim-steps');
 void ownGuide.then(({ settings }) => (parameters.ownGuideQuery = settings));
 postToHost({ type: 'microsim-loading', id: api.id });
 keepLinksOutOfHistory();
-reloadOnQueryChange(query);
+reloadOnQueryChange();
 const readyOrFailed = api.ready.catch(() => {});
 (parameters.changesLayout ? readyOrFailed : Promise.resolve()).then(() => reportHeight(api, () => getPrintHeight()));
 startSim().catch((error) => showFailure(error, api));
@@ -107,14 +106,14 @@ async function startSim(): Promise<void> {
   await showTranslationProblems(engine, wasTranslationRejected);
   noticeMissingFiles();
 
-  workbench?.open(api, query, () => onCommand());
+  workbench?.open(api, pageQuery(), () => onCommand());
   const ui = new PageUi(api, engine, screen, parameters, simSummary(), () => onCommand());
   closeMenu = () => engine.closeMenu();
   preparePrinting(engine);
   const isGuided = root.classList.contains('guided');
   const playsScenario = parameters.playsFromStart && !parameters.guide && !parameters.isScored;
   ui.isNarratorLoading = playsScenario;
-  if (!isGuided) await ui.keepProgress(query);
+  if (!isGuided) await ui.keepProgress();
   ui.start();
   keepUpToDate(engine, ui, workbench, typeface);
   clearRetryState();
@@ -194,16 +193,22 @@ function keepUpToDate(engine: Engine, ui: PageUi, workbench: Workbench | undefin
 
 async function startGuide(engine: Engine, ui: PageUi): Promise<void> {
   const { openGuide } = await import('./guide/guide');
-  ui.narrator = await openGuide(api, engine, ui.column, ownGuide);
+  ui.narrator = await openGuide(api, engine, ui.column, ownGuide, () => giveBackPage(engine));
   root.classList.toggle('guided', !!ui.narrator);
   onCommand();
+}
+
+/** A closed guide leaves the page as it would be without one. */
+function giveBackPage(engine: Engine): void {
+  api.reset();
+  if (!parameters.only) engine.pinStory(true);
 }
 
 async function startScenario(engine: Engine, ui: PageUi): Promise<void> {
   engine.holdAt(0); // until the first caption is on screen
   try {
     const { narrateScenario } = await import('./guide/scenario');
-    ui.narrator = await narrateScenario(parameters.query, api, engine, ui.column, parameters.displayQuery);
+    ui.narrator = await narrateScenario(parameters.query, api, engine, ui.column, parameters.scenarioQuery);
   } finally {
     engine.holdAt(-1);
     ui.isNarratorLoading = false;

@@ -82,8 +82,6 @@ void FigureGoals::describe_experiment(GoalCard& card) const {
   card.task = experiment.task;
   card.status = std::move(status);
   card.is_unasked = watching_ == Watching::unasked;
-  // A link's win shows too, although it earns no lasting tick.
-  if (is_met) card.goals.front().is_done = true;
   const Control* first = run_.model().controls().find(experiment.first_move);
   if (first && first->is_enabled() && !is_met && !has_moved_since_start_)
     card.first_move = Command{first->id, std::nullopt};

@@ -36,7 +36,8 @@ std::optional<Error> Navigator::load_task(std::string_view id) {
   tasks_.leave(false);
   tasks_.set_index(index);
   const bool has_program = run_.editor() && !run_.editor()->query(run_.model()).empty();
-  if (has_program || !run_.is_empty()) {
+  const bool has_unmade_moves = !run_.timeline().unmade_until(run_.timeline().end()).empty();
+  if (has_program || has_unmade_moves || !run_.is_empty()) {
     if (!linked_attempt_ || !linked_attempt_->has_followed(index))
       linked_attempt_ = attempt_at(index, 0ms);
     if (linked_attempt_) linked_attempt_->show_in(tasks_);

@@ -20,7 +20,9 @@ bool PageSettings::is_of_example(std::string_view id) const {
 InitialSettings PageSettings::for_task(const tasks::Task& task) const {
   InitialSettings settings{task.seed != 0 ? task.seed : story_seed_};
   for (const auto& [id, text] : authors_.values) {
-    if (is_of_example(id) || is_listed(id, "speed,pause")) settings.set(id, text);
+    const bool is_harmless =
+        is_listed(id, "speed,pause") || is_listed(id, sim_->tasks().unrelated_controls);
+    if (is_of_example(id) || is_harmless) settings.set(id, text);
   }
   settings.add(task.settings);
   return settings;

@@ -4,7 +4,8 @@
 //
 //                      1. the sim's   2. the author's              3. what it states
 //   Simulation view    defaults       all settings
-//   a task             defaults       the example, and the speed   Task::settings
+//   a task             defaults       the example, and whatever    Task::settings
+//                                     can't affect its goal
 //   a link             defaults       the example, unless the      its parameters
 //                                     link has a run
 //

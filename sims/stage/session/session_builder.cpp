@@ -93,13 +93,17 @@ void SessionBuilder::open_story(const Query& query) {
   Navigator& navigator = session_->navigator();
   const tasks::Story* story = session_->tasks().story();
   const auto task = query.text("task");
-  // Share has named the first step in links with any settings, which only the Simulation view can show.
-  const bool has_other_settings =
-      story && task == (*story)[0].texts.id && query.is_generated() && !session_->editor() &&
-      !can_start(session_->sim(), session_->run().initial(), (*story)[0]);
-  if (task && !has_other_settings) warn_if_rejected("task", navigator.load_task(*task));
+  if (task && !is_link_to_settings(query)) warn_if_rejected("task", navigator.load_task(*task));
   if (!task && story && opens_first_step(query)) (void)navigator.load_task((*story)[0].texts.id);
   if (query.flag("story") == false) navigator.play_freely();
+}
+
+// Earlier releases named the first step in a link to any settings, which only the Simulation view can show.
+bool SessionBuilder::is_link_to_settings(const Query& query) const {
+  const tasks::Story* story = session_->tasks().story();
+  if (!story || query.text("task") != (*story)[0].texts.id) return false;
+  if (!query.is_generated() || query.has("program") || !session_->run().is_empty()) return false;
+  return !can_start(session_->sim(), session_->run().initial(), (*story)[0]);
 }
 
 bool SessionBuilder::opens_first_step(const Query& query) const {

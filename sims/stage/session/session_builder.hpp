@@ -67,6 +67,7 @@ class SessionBuilder {
   void choose_controls(const Query& query);
   void apply_settings(const Query& query);
   void apply_program(const Query& query);
+  bool is_link_to_settings(const Query& query) const;
   bool opens_first_step(const Query& query) const;
   bool has_own_settings(const Query& query) const;
   void open_story(const Query& query);

@@ -167,12 +167,13 @@ void write_current_task(Json& json, const TaskPlayer& player, const TaskWords& w
   json.member("hasPlayedOn", player.has_played_on());
   if (keeps_loss_in_view(player)) json.member("loss", player.status().sentence);
   json.member("tone", player.hides_loss() ? "" : tones[static_cast<int>(player.status().kind)]);
+  json.member("isOwn", player.place().is_own);
   json.member("hasMoves", player.has_moves());
   json.member("canUndo", player.can_undo());
+  json.member("hasHints", player.has_hints());
   json.key("hints").array([&] {
     for (const Text hint : player.hints()) json.value(with_placeholders_filled(player, hint));
   });
-  json.member("hasHints", player.has_hints());
   json.member("hasMoreHints", player.has_more_hints());
   json.member("canAttack", task.attack && screen == TaskPlayer::Screen::task);
   if (screen == TaskPlayer::Screen::question) write_answers(json, player);

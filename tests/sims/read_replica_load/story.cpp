@@ -10,6 +10,7 @@
 #include "read_replica_load/experiments.hpp"
 #include "read_replica_load/model/model.hpp"
 #include "read_replica_load/texts.hpp"
+#include "stage/text/figures.hpp"
 
 using namespace microsims;
 namespace texts = read_replica_load_texts;
@@ -101,7 +102,7 @@ TEST_CASE("A failed design shows its capacity", "[read-replica-load]") {
   Session session{*find_sim("read-replica-load"), 1};
   play::open_task(session, "fewest");
   const std::string capacity =
-      number_text(play::model_of<ReadReplicaLoad>(session).peak_rate(2), 0);
+      localize_number(number_text(play::model_of<ReadReplicaLoad>(session).peak_rate(2), 0));
   CHECK_FALSE(play::scene_shows(session, capacity));
   CHECK(play::attack(session) == texts::fewest_busy);
   CHECK(play::scene_shows(session, capacity));
@@ -143,7 +144,7 @@ TEST_CASE("The capacity chart shows every cluster size from the start", "[read-r
     replica_experiments::draw_scaling(canvas, {0, 0, 700, 200}, model);
     const auto& areas = canvas.occupied_areas();
     return std::any_of(areas.begin(), areas.end(), [&](const auto& area) {
-      return area.words == number_text(model.peak_rate(replicas), 0);
+      return area.words == localize_number(number_text(model.peak_rate(replicas), 0));
     });
   };
   CHECK(shows_capacity(2));

@@ -3,7 +3,7 @@
 // The sim receives the program only when it needs it, not on every keystroke. Sending it restarts the run, which would
 // clear the verdict (whether the run passed, and why not) while the learner is still fixing the bug.
 
-import { hasProgram, pageQuery } from '../../common/url';
+import { hasProgram } from '../../common/url';
 import { element, requireElement, setHidden, setText } from '../../common/element';
 import { LIVE } from '../../common/live';
 import { loadTable, createTranslator } from '../../common/words';
@@ -73,7 +73,6 @@ export class Workbench implements ProgramEditor {
   private nextChallenge!: HTMLButtonElement;
   private onSimChanged = () => {};
   private query = '';
-  private linkedProgram: string | undefined;
   private exercise = '';
   private storyExample: string | null = null;
   private storyPlace = '';
@@ -100,10 +99,9 @@ export class Workbench implements ProgramEditor {
   readProgram(packed: string): { text: string; isOwn: boolean } | { error: string } {
     const text = unpack(packed);
     if (text === undefined) return { error: say('linkIsDamaged') };
-    this.linkedProgram = text;
     // The sim asks the learner to review a program from a link before running it. Skip that if it's their own
-    // program, which a change of language puts into the URL.
-    const resumed = stateToResume(pageQuery(), text);
+    // program, which a change of language has brought along.
+    const resumed = stateToResume();
     return { text, isOwn: !!resumed?.isTyped && resumed.text === text };
   }
 
@@ -295,7 +293,7 @@ export class Workbench implements ProgramEditor {
   }
 
   private openFirstProgram(sim: Sim): void {
-    const previous = stateToResume(this.query, this.linkedProgram);
+    const previous = stateToResume();
     if (previous && previous.challenge !== exerciseOf(this.state()) && !SCRIPTED_PARAMS.test(this.query))
       this.tryCommand(() => this.chooseExercise(sim, previous.challenge));
     const exercise = exerciseOf(this.state());
@@ -363,7 +361,7 @@ export class Workbench implements ProgramEditor {
   }
 
   private saveTabState(): void {
-    saveTabState(this.query, { challenge: this.exercise, text: this.editor.text, isTyped: this.drafts.isTyped });
+    saveTabState({ challenge: this.exercise, text: this.editor.text, isTyped: this.drafts.isTyped });
   }
 
   private showStatus(message: string): void {

@@ -9,6 +9,7 @@
 // An invalid value is ignored, and a notice says why. Unknown names get no notice, only a line in the help dialog,
 // because learning platforms often add parameters of their own.
 
+import { defaultsParameter } from '../../common/borrowing';
 import { belongsInFragment, parseBoolean, queryForEngine } from '../../common/url';
 import type { Engine, OpenedUrl } from '../../module/engine';
 import { embedded } from '../../common/host-page';
@@ -44,6 +45,7 @@ const PAGE_PARAMETERS = [
   'at',
   'play',
   'link-version',
+  'defaults',
 ];
 
 type Say = (key: keyof typeof english, values?: Record<string, string | number>) => string;
@@ -81,6 +83,8 @@ export class Parameters {
   readonly isTextOnly: boolean;
   /** The URL's moves that couldn't be made, each named once. */
   unmadeMoves: string[] = [];
+  /** The author's amounts and names, as in "balance=1000&". */
+  private example = '';
   /** The language tag or 'auto'. Empty if the URL sets no language. */
   private readonly lang: string;
   /** Functions that format the warnings. They run later, because the URL is parsed before translations have loaded. */
@@ -164,14 +168,15 @@ export class Parameters {
         trustsProgram = program.isOwn;
       }
     }
-    engine.beginOpening(query, trustsProgram);
+    engine.beginOpening(query, '', trustsProgram);
   }
 
   finishOpening(engine: Engine, isWhole: boolean): void {
-    const { query, settings, unmadeMoves, warnings } = JSON.parse(engine.finishOpening()) as OpenedUrl;
+    const { query, settings, example, unmadeMoves, warnings } = JSON.parse(engine.finishOpening()) as OpenedUrl;
     if (!isWhole) this.pendingWarnings.unshift((say) => say('link_stopped'));
     this.unmadeMoves = [...new Set(unmadeMoves)];
     this.search = query;
+    this.example = example;
     this.urlParams = new URLSearchParams(query);
     for (const { kind, parameter, reason } of warnings) {
       if (kind === 'general') this.pendingWarnings.push(() => reason);
@@ -224,6 +229,11 @@ export class Parameters {
     const parts = (this.timeline ? '' : '&timeline=0') + (this.isFigure ? '&figure=1' : '');
     const look = (this.showsGoals ? '' : '&goals=0') + (this.accent && `&accent=${this.accent}`);
     return theme + look + only + parts + scale + renderer + (this.lang && `&lang=${this.lang}`);
+  }
+
+  /** What a scenario's link needs in order to look like this page, use the author's example and give the page back. */
+  get scenarioQuery(): string {
+    return `&${this.example}`.slice(0, -1) + this.displayQuery + defaultsParameter(this.urlParams);
   }
 
   /**

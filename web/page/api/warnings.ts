@@ -4,7 +4,7 @@ import { MAX_LINK_LENGTH } from '../../common/limits';
 import { isTooLong, repairedQuery } from '../../common/url';
 import { isCutShort } from './cut-short';
 import { type Parameters, truncate } from './parameters';
-import { showNotice } from '../notice';
+import { showUntilFirstMove } from '../notice';
 import english from './warnings.texts.json';
 import { createTranslator } from '../../common/words';
 
@@ -21,12 +21,15 @@ function listUnmade({ unmadeMoves }: Parameters): string[] {
 export function showWarnings(parameters: Parameters): void {
   const [warnings, unknownNames] = [parameters.warnings(sayWarning), parameters.describeUnknownNames(sayWarning)];
   const [warning, ...more] = warnings;
-  if (isTooLong(location)) showNotice([sayWarning('long_link', { most: MAX_LINK_LENGTH })]);
+  if (isTooLong(location)) showUntilFirstMove([sayWarning('long_link', { most: MAX_LINK_LENGTH })]);
   // The other warnings would only be about the place where it was cut.
-  else if (!location.search && isCutShort(repairedQuery(location))) showNotice([sayWarning('cut_short')]);
+  else if (!location.search && isCutShort(repairedQuery(location))) showUntilFirstMove([sayWarning('cut_short')]);
   else if (more.length)
-    showNotice([sayWarning('more_warnings', { warning: warning!, count: more.length }), ...listUnmade(parameters)]);
-  else if (warning) showNotice([warning]);
+    showUntilFirstMove([
+      sayWarning('more_warnings', { warning: warning!, count: more.length }),
+      ...listUnmade(parameters),
+    ]);
+  else if (warning) showUntilFirstMove([warning]);
   for (const each of warnings) console.warn(each);
   if (unknownNames) console.info(unknownNames);
 }

@@ -61,6 +61,7 @@ export async function openGuide(
   engine: Engine,
   column: Column,
   ownGuide: Promise<OwnGuide>,
+  onClose: () => void,
 ): Promise<Narrator | undefined> {
   addStyles(GUIDE_CSS);
   const noticeText = element('p', {}, say('guide_waits', { tag: '<micro-sim guide="…">' }));
@@ -81,7 +82,7 @@ export async function openGuide(
   for (const warning of warnings) console.warn(warning);
   if (warnings.length) showNotice(warnings.slice(0, MAX_WARNINGS).map((each) => element('span', { lang: 'en' }, each)));
   const bookmarkKey = `${sim.id} ${guideMessage.file}${twinSuffix(sim.id)}`;
-  return new Guide(sim, engine, column, content, bookmarkKey);
+  return new Guide(sim, engine, column, content, bookmarkKey, onClose);
 }
 
 /** Looks up the guide's interface text, preferring the author's version. */
@@ -109,6 +110,7 @@ class Guide implements Narrator {
     private readonly column: Column,
     { steps, lang, words }: GuideFile,
     bookmarkKey: string,
+    private readonly onClose: () => void,
   ) {
     this.steps = steps;
     this.lang = lang;
@@ -182,6 +184,7 @@ class Guide implements Narrator {
   private close(): void {
     this.isClosed = true;
     document.documentElement.classList.remove('guided');
+    this.onClose();
     this.column.refresh();
   }
 

@@ -6,7 +6,7 @@ import { createHistoryTable } from '../../reader/history';
 import type { HelpContent } from './content';
 import { scenarios, type Scenario } from '../lesson';
 import { copyableLink } from './links';
-import { reopenUrl, reportsScore, restartLink } from './reopen';
+import { reopen, reopenUrl, reportsScore, restartLink } from './reopen';
 import { embedded } from '../../common/host-page';
 import { savePicture } from '../print';
 import type { Parameters } from '../api/parameters';
@@ -65,7 +65,7 @@ function languageDialog(content: HelpContent): Parts {
 
 async function helpDialog(content: HelpContent, { shortcutToggle, close }: Shell): Promise<Parts> {
   const { title, sim, engine, parameters } = content;
-  const [about, scenarioList] = await Promise.all([content.about, scenarios(parameters.displayQuery)]);
+  const [about, scenarioList] = await Promise.all([content.about, scenarios(parameters.scenarioQuery)]);
   const controls = sim.controls();
   const comparison = createRunComparison(engine);
   const history = createHistoryTable(engine);
@@ -190,7 +190,7 @@ function languageMenu(content: HelpContent): HTMLElement {
   list.value = language();
   const apply = () => {
     if (!embedded) rememberLanguage(list.value);
-    location.replace(reopenUrl(content, { lang: list.value }));
+    reopen(content, { lang: list.value });
   };
   const confirm = element('button', { type: 'button', className: 'plain', hidden: true, onclick: apply });
   // In a closed <select>, every arrow key or letter fires `change`. So keyboard users must confirm their choice, with
@@ -215,8 +215,18 @@ function languageMenu(content: HelpContent): HTMLElement {
 /** A link that switches between the graphical and the text-only view. */
 function textViewToggle(content: HelpContent): HTMLElement {
   const isTextView = content.parameters.isTextOnly;
-  const href = reopenUrl(content, { renderer: isTextView ? 'auto' : 'none' });
-  return element('a', { href }, say(isTextView ? 'with_picture' : 'without_picture'));
+  const changes = { renderer: isTextView ? 'auto' : 'none' };
+  const onclick = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation(); // or a frame would follow the link itself
+    reopen(content, changes);
+  };
+  return element(
+    'a',
+    { href: reopenUrl(content, changes), onclick },
+    say(isTextView ? 'with_picture' : 'without_picture'),
+  );
 }
 
 /** The version and a link to the licenses. The offline page contains them, so there the link is an anchor. */

@@ -28,11 +28,9 @@ function decisionOf(page: Page, { kind, state, eyebrow, actions }: Narration): D
   if (kind === 'story')
     return { name: '', selector: '.wanted :is(button, input, select), .page:not(.has-editor) .targets [tabindex="0"]' };
   if (page.invitesMove) return { name: page.words, selector: '[data-invited], .wanted input' };
-  const { started, verdict } = page.goals ?? {};
-  if (verdict) return { name: '0 won', selector: '.goal-actions .plain' };
-  if (started?.state === 'won' || started?.state === 'lost')
-    return { name: `${started.index} ${started.state}`, selector: '.goal-actions .plain' };
-  if (started?.hasHand) return { name: started.task, selector: '[data-invited], .wanted :is(button, input)' };
+  const experiment = page.goals?.experiment;
+  if (experiment?.state === 'won') return { name: 'goal met', selector: '.goal-actions .plain' };
+  if (experiment?.hasHand) return { name: experiment.task, selector: '.wanted :is(button, input)' };
   // A figure may name a target in the scene, such as the next row of a scorecard.
   const { control, value } = page;
   return {

@@ -4,7 +4,7 @@
 
 const CONTROL_SELECTOR = 'button, a, summary, input, select, canvas, dialog';
 /** Within a goal, one move too many can lose it. */
-const IN_GOAL = '.page:has(.goals.started:not([hidden])) .controls :is(button, select, [type=radio])';
+const IN_GOAL = '.page:is(.in-goal, :has(.goals.started:not([hidden]))) .controls :is(button, select, [type=radio])';
 /** A double tap counts once on these. People press the other buttons, and the scene's steppers, quickly on purpose. */
 const ACTS_ONCE = `canvas, [data-target]:not([data-target$='+'], [data-target$='-']), label:has([type=checkbox]), ${IN_GOAL}`;
 /** The two halves of a double tap are at most this far apart. */

@@ -18,7 +18,8 @@ export function listenToClicker(engine: Engine, narrator: StoryNarrator, column:
       ({ scrollHeight, clientHeight }) => scrollHeight > clientHeight + 1,
     );
     const story = read();
-    if (!story || scrolls || !column.showsStory() || (target as Element).closest?.(PAGED)) return;
+    const isInGoal = !!document.querySelector('.in-goal');
+    if (!story || scrolls || isInGoal || !column.showsStory() || (target as Element).closest?.(PAGED)) return;
     event.preventDefault();
     if (repeat || story.screen === (key === 'PageUp' ? 'away' : 'finished')) return;
     const { screen, current, steps, puzzles } = story;

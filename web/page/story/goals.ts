@@ -1,11 +1,12 @@
-// A figure's goals: a list of all three, which only a wide window shows, and a card for the one that is offered or started.
-// The engine decides how they stand (Page.goals).
+// A figure's goals: a list of all three, which only a wide window shows, and a card that offers one or has the words of
+// the first. The other two are tasks, which story.ts narrates. The engine decides how they all stand (Page.goals).
 
-import { contentChanged, element, requireElement, setHidden, setText } from '../../common/element';
+import { contentChanged, element, requireElement, setHidden } from '../../common/element';
 import { placeChildren, syncChildren } from '../../controls/kit/dom';
-import type { Actions } from '../../controls/kit/widgets';
-import type { Goals, Page } from '../../module/engine';
+import { focusHeading } from '../../controls/kit/heading-focus';
+import type { Goals } from '../../module/engine';
 import { say } from './say';
+import type { StoryNarrator } from './story';
 
 interface GoalButton {
   label: string;
@@ -13,8 +14,6 @@ interface GoalButton {
   /** A sign in place of the label. */
   sign?: string;
 }
-
-const LEAVE_GOAL = 'leave-goal';
 
 const SIGNS = { done: '✓', failed: '✕' };
 
@@ -25,11 +24,11 @@ const markOf = (index: number, result?: keyof typeof SIGNS): HTMLElement =>
     result ? SIGNS[result] : `${index + 1}`,
   );
 
-/** While a goal is being played, its mark shows how this attempt stands, not whether an earlier one won. */
-function resultOf(started: Goals['started'], isDone: boolean): keyof typeof SIGNS | undefined {
-  if (!started) return isDone ? 'done' : undefined;
-  if (started.state === 'open') return undefined;
-  return started.state === 'won' ? 'done' : 'failed';
+/** While the first goal is being played, its mark shows how the scene stands, not whether it was ever met. */
+function resultOf(experiment: Goals['experiment'], isDone: boolean): keyof typeof SIGNS | undefined {
+  if (!experiment) return isDone ? 'done' : undefined;
+  if (experiment.state === 'open') return undefined;
+  return experiment.state === 'won' ? 'done' : 'failed';
 }
 
 function nameOf({ all }: Goals, index: number): string {
@@ -45,45 +44,55 @@ export class GoalCard {
   private readonly task = element('p', { className: 'goal-task' });
   private readonly note = element('p', { className: 'goal-note' });
   private readonly buttons = element('div', { className: 'goal-actions' });
+  /** It has the place of the view switch while a goal has taken over the frame. */
+  private readonly exit = element(
+    'button',
+    { type: 'button', className: 'goal-exit', hidden: true },
+    say('goal_leave'),
+  );
   /** The goal that the reader has skipped ahead to, in place of the engine's offer. */
   private skippedTo: number | undefined;
-  private hasClosedVerdict = false;
 
-  /** `openPuzzles` is undefined in a page that has no way back from the story. */
   constructor(
-    private readonly actions: Actions,
-    private readonly openPuzzles: (() => void) | undefined,
+    private readonly story: StoryNarrator,
+    private readonly refresh: () => void,
   ) {
     const words = element('div', { className: 'goal-words' }, this.heading, this.task, this.note);
     this.element.ariaLabel = say('goals');
     const caption = element('p', { className: 'goal-caption', ariaHidden: 'true' }, say('goals'));
     this.element.append(caption, this.list, element('div', { className: 'goal-card' }, words, this.buttons));
+    requireElement('.views').after(this.exit);
+    this.exit.addEventListener('click', () => {
+      story.leaveGoal();
+      this.heading.focus({ preventScroll: true });
+    });
   }
 
   /** Pass undefined while something else takes the figure's place. */
-  show(page: Page | undefined): void {
-    setHidden(this.element, !page?.goals);
-    if (!page?.goals) return;
-    const goals = this.withVerdictOfFreePlay(page.goals);
-    if (goals.started) this.skippedTo = undefined;
-    const shown = goals.started?.index ?? this.skippedTo ?? goals.next;
-    const buttons = goals.started ? this.buttonsInGoal(goals, page) : this.buttonsOfOffer(goals, shown);
-    if (!contentChanged(this.element, JSON.stringify([goals, shown, buttons]))) return;
-
-    const hadFocus = this.buttons.contains(document.activeElement);
-    this.element.dataset.state = goals.started?.state ?? (shown === undefined ? 'finished' : 'offer');
-    this.element.classList.toggle('started', !!goals.started);
-    this.element.classList.toggle('unasked', !!goals.started && !page.goals.started);
-    this.showList(goals, shown);
-    this.showWords(goals, shown);
-    this.showButtons(buttons);
-    if (hadFocus && !this.buttons.contains(document.activeElement)) this.heading.focus({ preventScroll: true });
+  show(goals: Goals | undefined): void {
+    const isInTask = !!goals?.started;
+    const hadFocus = this.element.contains(document.activeElement);
+    requireElement('.page').classList.toggle('in-goal', isInTask);
+    setHidden(this.exit, !isInTask);
+    setHidden(this.element, !goals || isInTask);
+    if (goals?.started !== undefined) this.skippedTo = undefined;
+    if (isInTask && hadFocus) focusHeading();
+    if (goals && !isInTask) this.showCard(goals);
   }
 
-  /** A reader who has met the first goal without pressing Start sees what they would have seen with it. */
-  private withVerdictOfFreePlay(goals: Goals): Goals {
-    if (!goals.verdict || this.hasClosedVerdict) return goals;
-    return { ...goals, started: { index: 0, task: '', state: 'won', note: goals.verdict, hasHand: false } };
+  private showCard(goals: Goals): void {
+    const { experiment } = goals;
+    const shown = goals.started ?? this.skippedTo ?? goals.next;
+    if (!contentChanged(this.element, JSON.stringify([goals, shown]))) return;
+
+    const hadFocus = this.buttons.contains(document.activeElement);
+    this.element.dataset.state = experiment?.state ?? (shown === undefined ? 'finished' : 'offer');
+    this.element.classList.toggle('started', !!experiment);
+    this.element.classList.toggle('unasked', !!experiment?.isUnasked);
+    this.showList(goals, shown);
+    this.showWords(goals, shown);
+    this.showButtons(experiment ? this.buttonsOfExperiment(goals) : this.buttonsOfOffer(goals, shown));
+    if (hadFocus && !this.buttons.contains(document.activeElement)) this.heading.focus({ preventScroll: true });
   }
 
   private showList(goals: Goals, shown: number | undefined): void {
@@ -91,29 +100,29 @@ export class GoalCard {
       this.list,
       goals.all,
       () => element('button', { type: 'button' }),
-      (button, { id, title, isDone }, index) => {
+      (button, { title, isDone }, index) => {
         button.replaceChildren(markOf(index, isDone ? 'done' : undefined), title);
         button.ariaLabel = nameOf(goals, index);
-        button.ariaCurrent = index === goals.started?.index ? 'true' : null;
-        if (index === shown && !goals.started)
+        button.ariaCurrent = index === goals.started ? 'true' : null;
+        if (index === shown && !goals.experiment)
           button.append(element('span', { className: 'goal-start' }, say('goal_start')));
-        // A tap on the started goal mustn't discard the attempt.
-        button.onclick = () => index !== goals.started?.index && this.actions.press(id);
+        button.onclick = () => this.story.startGoal(index);
       },
     );
   }
 
   private showWords(goals: Goals, shown: number | undefined): void {
-    setText(this.task, goals.started?.task ?? '');
-    setText(this.note, goals.started?.note ?? '');
+    const { experiment } = goals;
+    this.task.textContent = experiment?.task ?? '';
+    this.note.textContent = experiment?.note ?? '';
     if (shown === undefined) {
       this.heading.replaceChildren(markOf(0, 'done'), say('goals_done'));
       this.heading.ariaLabel = null;
       return;
     }
     const { title, isDone } = goals.all[shown]!;
-    const label = goals.started ? title : say('goal_offer', { title });
-    const mark = markOf(shown, resultOf(goals.started, isDone));
+    const label = experiment ? title : say('goal_offer', { title });
+    const mark = markOf(shown, resultOf(experiment, isDone));
     this.heading.replaceChildren(mark, element('span', { className: 'goal-title' }, label));
     this.heading.ariaLabel = nameOf(goals, shown);
   }
@@ -136,32 +145,15 @@ export class GoalCard {
   private buttonsOfOffer(goals: Goals, shown: number | undefined): GoalButton[] {
     const skip = () => {
       this.skippedTo = ((shown ?? -1) + 1) % goals.all.length;
-      this.actions.refresh();
+      this.refresh();
     };
     const other = { label: say('goal_another'), sign: '›', run: skip };
-    if (shown === undefined) return [...this.wayToPuzzles(), other];
-    return [{ label: say('goal_start'), run: () => this.actions.press(goals.all[shown]!.id) }, other];
+    if (shown === undefined) return [this.story.wayOnFromGoal(goals), other];
+    return [{ label: say('goal_start'), run: () => this.story.startGoal(shown) }, other];
   }
 
-  private buttonsInGoal(goals: Goals, page: Page): GoalButton[] {
-    const leave = () => {
-      if (!goals.verdict) return this.actions.press(LEAVE_GOAL);
-      this.hasClosedVerdict = true;
-      this.actions.refresh();
-    };
-    return [...this.wayOn(goals, page), { label: say('goal_leave'), sign: '×', run: leave }];
-  }
-
-  private wayOn({ all, started, next }: Goals, page: Page): GoalButton[] {
-    const { index, state, action } = started!;
-    const pressing = (label: string, id: string) => [{ label, run: () => this.actions.press(id) }];
-    if (state === 'lost') return pressing(say('story_try_again'), all[index]!.id);
-    if (action && state !== 'won') return pressing(page.controls.find(({ id }) => id === action)!.label, action);
-    if (!all[index]!.isDone) return [];
-    return next === undefined ? this.wayToPuzzles() : pressing(say('goal_next'), all[next]!.id);
-  }
-
-  private wayToPuzzles(): GoalButton[] {
-    return this.openPuzzles ? [{ label: say('goal_puzzles'), run: this.openPuzzles }] : [];
+  private buttonsOfExperiment(goals: Goals): GoalButton[] {
+    const leave = { label: say('goal_leave'), sign: '×', run: () => this.story.leaveGoal() };
+    return goals.experiment?.state === 'won' ? [this.story.wayOnFromGoal(goals), leave] : [leave];
   }
 }

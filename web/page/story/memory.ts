@@ -1,5 +1,5 @@
 // Remembers a learner's progress: the view and the place in the story for this tab and URL, and the finished steps and
-// solved puzzles for this browser.
+// goals and the solved puzzles for this browser.
 
 import { loadBookmark, saveBookmark } from '../../common/bookmark';
 import {
@@ -10,13 +10,14 @@ import {
   solvedPuzzles,
   watchProgress,
 } from '../../common/played';
+import { handedOverQuery } from '../../common/hand-over';
 import { storyOf } from '../../common/read-engine';
 import { twinSuffix } from '../../common/twins';
 import { hostQuery } from '../../common/url';
-import type { Engine, StoryState } from '../../module/engine';
+import type { Engine, Goals, StoryState } from '../../module/engine';
 import { embedded } from '../../common/host-page';
+import type { Parameters } from '../api/parameters';
 import { restoreProgress } from '../guide/progress';
-import { keepAttemptAtGoal } from './attempt';
 
 /** What releases up to 0.5.1 saved for `guide=1`. */
 interface EarlierPlace {
@@ -35,31 +36,39 @@ const placeIn = (progress: string) => progress.split('_')[1]?.replace(/\.o$/, ''
 
 export class StoryMemory {
   private previous: StoryState | undefined;
+  private goals: Goals | undefined;
+  /** Whether the first goal had its tick, the last time that the goals were on screen. */
+  private wasExperimentDone: boolean | undefined;
 
   /** A scored page counts only what was done on it, so it doesn't read the browser's lists. */
   constructor(
     private readonly id: string,
     private readonly engine: Engine,
-    query: string,
-    isScored: boolean,
+    { query, isScored }: Parameters,
   ) {
     const stamp = clearedStamp();
     // Reloading the host page brings back the frame's first URL, even after a change of language.
     // The stamp leaves behind a bookmark from before the progress was cleared.
-    const key = `${id}?${isScored ? hostQuery() : query + stamp}${twinSuffix(id)}`;
+    const key = `${id}?${hostQuery()}${isScored ? '' : stamp}${twinSuffix(id)}`;
     const saved = loadBookmark(key, isScored);
     // A reload starts the step over, so a link's run can't take the place of the learner's own attempt. A link to a
     // task alone has just started a fresh attempt, which must still be able to earn credit.
     const isFresh = (progress: string) => !/(^|&)do=/.test(query) && placeIn(progress) === placeIn(engine.progress());
-    if (typeof saved === 'string') engine.restoreProgress(saved.replace(/^(1_[^_]*)\.o/, '$1'), !isFresh(saved));
+    const goal = loadBookmark(`${key}&goal`, isScored);
+    // A change of language has brought the learner's place along, except for the story's place during a goal.
+    const returnsTo = (progress: string) => typeof goal === 'number' || (!handedOverQuery() && !isFresh(progress));
+    if (typeof saved === 'string') engine.restoreProgress(saved.replace(/^(1_[^_]*)\.o/, '$1'), returnsTo(saved));
     else if (isScored) this.restoreEarlierFormat();
     const achieved = [
       ...finishedSteps(id).map((step) => `${step}.d`),
       ...solvedPuzzles(id).map((puzzle) => `${puzzle}.s`),
     ];
     if (!isScored) engine.restoreProgress(['1_', ...achieved].join('_'), false);
-    if (!isScored) keepAttemptAtGoal(`${key}&attempt`, engine);
-    addEventListener('pagehide', () => saveBookmark(key, engine.progress()));
+    if (typeof goal === 'number') engine.startGoal(goal);
+    addEventListener('pagehide', () => {
+      saveBookmark(key, engine.progress());
+      saveBookmark(`${key}&goal`, this.goals?.experiment?.isUnasked ? undefined : this.goals?.started);
+    });
     // The engine can't forget an achievement, so a page that shows a cleared one starts over.
     if (!isScored && !embedded)
       watchProgress(() => {
@@ -69,7 +78,8 @@ export class StoryMemory {
   }
 
   /** Stores only what has just been achieved, so that neither a link nor an open page brings back cleared progress. */
-  note(story: StoryState): void {
+  note(story: StoryState, goals: Goals | undefined): void {
+    this.noteGoals(goals);
     const { previous = story } = this;
     this.previous = story;
     const before = tasksOf(previous);
@@ -83,6 +93,15 @@ export class StoryMemory {
       });
     markFinished(this.id, achieved('done', story.steps));
     markSolved(this.id, achieved('solved', story.puzzles));
+  }
+
+  /** The other two goals are tasks, and are stored as such. */
+  private noteGoals(goals: Goals | undefined): void {
+    this.goals = goals;
+    const experiment = goals?.all[0];
+    if (!experiment) return;
+    if (experiment.isDone && this.wasExperimentDone === false) markFinished(this.id, [experiment.id]);
+    this.wasExperimentDone = experiment.isDone;
   }
 
   private restoreEarlierFormat(): void {

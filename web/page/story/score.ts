@@ -17,7 +17,7 @@ export function createScorer(id: string, engine: Engine, scoresPuzzles: boolean)
       right: finished.filter(({ correct }) => correct).length,
       predictions: steps.filter(({ asks }) => asks).length,
     };
-    const scorable = puzzlesOf(story);
+    const scorable = puzzlesOf(story).filter(({ isBonus }) => !isBonus);
     const solved = scorable.filter(({ scored }) => scored).length;
     const progress = scoresPuzzles ? engine.progress() : `${state.step}`;
     const achievements = [

@@ -6,7 +6,7 @@ import { currentPuzzle, storyOf } from '../../common/read-engine';
 import { requestResults } from '../../common/results-request';
 import { hasUnsavedWork } from '../../common/storage';
 import type { Actions } from '../../controls/kit/widgets';
-import type { Engine, Page, StoryState, View } from '../../module/engine';
+import type { Engine, Goals, Page, StoryState, View } from '../../module/engine';
 import { embedded, isTeaser } from '../../common/host-page';
 import type { Parameters as UrlParameters } from '../api/parameters';
 import { glossaryTerms } from '../help/terms';
@@ -17,7 +17,7 @@ import { say } from './say';
 
 export class StoryNarrator {
   /** Called with the story whenever it may have changed. */
-  onChange: (story: StoryState) => void = () => {};
+  onChange: (story: StoryState, goals: Goals | undefined) => void = () => {};
   /** The last task that was on screen unfinished. A link that opens at a result needs no word about credit. */
   private lastOpenTask = -1;
 
@@ -31,10 +31,11 @@ export class StoryNarrator {
   narrate(page: Page): Narration | undefined {
     const story = storyOf(this.engine);
     if (!story) return undefined;
-    this.onChange(story);
+    this.onChange(story, page.goals);
     const definitions = { ...page.terms, ...story.definitions };
     if (story.screen === 'away') return { ...this.narrateSimulation(page, story), definitions };
     const common = { kind: 'story', stops: this.stopsOf(story), definitions, isAnnounced: true } as const;
+    if (page.goals) return { ...common, ...this.narrateGoal(page, story, page.goals), stops: [] };
     if (story.screen !== 'finished') return { ...common, ...this.narrateTask(page, story) };
     return { ...common, eyebrow: '', title: say('recap'), sentence: '', actions: [], recap: this.recapOf(story) };
   }
@@ -43,8 +44,22 @@ export class StoryNarrator {
     this.actions.run(() => this.engine.openTask(id));
   }
 
-  openPuzzles(): void {
-    this.open(storyOf(this.engine)!.puzzles[0]!.id);
+  startGoal(index: number): void {
+    this.actions.run(() => this.engine.startGoal(index));
+  }
+
+  leaveGoal(): void {
+    this.actions.run(() => this.engine.leaveGoal());
+  }
+
+  /** The next goal or, after the last one, the story. */
+  wayOnFromGoal({ next }: Goals): { label: string; run: () => void } {
+    if (next !== undefined) return { label: say('goal_next'), run: () => this.startGoal(next) };
+    const openStory = () => {
+      this.engine.leaveGoal();
+      this.engine.setView('story');
+    };
+    return { label: say('story_play'), run: () => this.actions.run(openStory) };
   }
 
   openRecap(): void {
@@ -74,14 +89,14 @@ export class StoryNarrator {
   }
 
   /** Where puzzles are scored, a star stands for a point. */
-  private hasStar({ solved, scored }: StoryState['puzzles'][number]): boolean {
-    return this.parameters.chargesForSolutions ? scored : solved;
+  private hasStar({ solved, scored, isBonus }: StoryState['puzzles'][number]): boolean {
+    return this.parameters.chargesForSolutions && !isBonus ? scored : solved;
   }
 
   /** What has become of the current task's point, unless it has none or has earned it. */
   private pointOf(story: StoryState): 'open' | 'lost' | undefined {
     const task = currentPuzzle(story);
-    if (!this.parameters.chargesForSolutions || !task || task.scored) return undefined;
+    if (!this.parameters.chargesForSolutions || !task || task.scored || task.isBonus) return undefined;
     return task.shown ? 'lost' : 'open';
   }
 
@@ -110,6 +125,19 @@ export class StoryNarrator {
     };
   }
 
+  /** A figure's goal is its task, without the story around it. */
+  private narrateGoal(page: Page, story: StoryState, goals: Goals): Omit<Narration, 'kind' | 'isAnnounced'> {
+    const task = this.narrateTask(page, story);
+    const [undo, restart] = task.history ?? [];
+    return {
+      ...task,
+      eyebrow: say('goal_position', { number: goals.started! + 1, count: goals.all.length }),
+      stars: undefined,
+      actions: story.screen === 'result' ? [{ ...this.wayOnFromGoal(goals), kind: 'primary' }] : task.actions,
+      history: undo && restart ? [undo, { ...restart, label: say('story_try_again') }] : [],
+    };
+  }
+
   private narrateTask(page: Page, story: StoryState): Omit<Narration, 'kind' | 'isAnnounced'> {
     const { screen, current, steps, puzzles, budget, budgetUsed = 0, budgetMost = 0 } = story;
     const hasLostPoint = screen === 'result' && this.pointOf(story) === 'lost';
@@ -123,11 +151,8 @@ export class StoryNarrator {
     const wasSolved = current >= steps.length && screen !== 'result' && !!task && this.hasStar(task);
     return {
       state,
-      isPuzzle: current >= steps.length,
-      eyebrow:
-        current < steps.length
-          ? say('early_step', { step: current + 1, steps: steps.length })
-          : say('story_puzzle', { puzzle: current - steps.length + 1, puzzles: puzzles.length }),
+      isPuzzle: !!story.hasHints,
+      eyebrow: positionOf(story),
       title: wasSolved ? say('story_name_solved', { name: task.title }) : (task?.title ?? ''),
       verdict: this.verdictIn(story, { hasLostPoint, isBorrowed, wasSolved }),
       stars: hasStar ? say('story_stars', stars) : undefined,
@@ -138,7 +163,7 @@ export class StoryNarrator {
       // The student page asks for this puzzle's reason in writing.
       why: task?.id === frameElement?.getAttribute('data-explained') ? undefined : story.why,
       budget: budget ? { text: budget, used: budgetUsed, most: budgetMost } : undefined,
-      hints: current >= steps.length && screen !== 'result' ? this.hintsOf(story) : undefined,
+      hints: story.hasHints && screen !== 'result' ? this.hintsOf(story) : undefined,
       actions: this.actionsOf(story),
       history: state !== 'predict' ? this.historyOf(story) : [],
     };
@@ -173,7 +198,7 @@ export class StoryNarrator {
   }
 
   private actionsOf(story: StoryState): Action[] {
-    const { screen, current, action, answers, predicted, canAttack, tone, steps, hasMoreHints } = story;
+    const { screen, action, answers, predicted, canAttack, tone, steps, hasHints, hasMoreHints } = story;
     const { budgetUsed = 0, budgetMost = 0 } = story;
     if (screen === 'result' && this.isFigure) {
       const run = () => void open(`${location.pathname}#lang=${language()}&task=${steps[1]!.id}`, '_top');
@@ -188,10 +213,9 @@ export class StoryNarrator {
     if (screen !== 'challenge') return [{ label: action, shortLabel: shortNextLabel(story), kind: 'primary', run }];
     // The learner's own move is the next thing to do, so help sits among the tools. A puzzle's solution isn't there:
     // its button follows the last hint.
-    const help: Action =
-      current < steps.length
-        ? { label: this.pointOf(story) === 'open' ? say('story_costly', { action }) : action, kind: 'quiet', run }
-        : { label: say('story_hint'), kind: 'key', run: hasMoreHints ? () => this.act('hint') : undefined };
+    const help: Action = !hasHints
+      ? { label: this.pointOf(story) === 'open' ? say('story_costly', { action }) : action, kind: 'quiet', run }
+      : { label: say('story_hint'), kind: 'key', run: hasMoreHints ? () => this.act('hint') : undefined };
     if (canAttack && budgetUsed <= budgetMost)
       return [{ label: say('story_attack'), kind: 'primary', isMove: true, run: () => this.act('attack') }, help];
     if (tone === 'lost')
@@ -259,6 +283,13 @@ export class StoryNarrator {
       actions: [{ label: say('recap_close'), kind: next.length ? 'quiet' : 'plain', run: close }, ...next],
     };
   }
+}
+
+function positionOf({ current, steps, puzzles }: StoryState): string {
+  if (current < steps.length) return say('early_step', { step: current + 1, steps: steps.length });
+  if (puzzles[current - steps.length]?.isBonus) return say('story_bonus');
+  const scored = puzzles.filter(({ isBonus }) => !isBonus);
+  return say('story_puzzle', { puzzle: current - steps.length + 1, puzzles: scored.length });
 }
 
 const statusOf = (page: Page): string => markTerms(page.news || page.words, page);

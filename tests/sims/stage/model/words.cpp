@@ -17,7 +17,7 @@ TEST_CASE("The time of a protocol in slow motion is that of its own clock", "[wo
   CHECK(time_text(record, 12500ms) == "12.5\u00a0s");
   CHECK(time_text(record, 250ms, 2) == "0.25\u00a0s");
   record.add_clock_segment({.at = 1000ms, .shown = 1000, .rate = 0.02});
-  CHECK(time_text(record, 1500ms) == "1010\u00a0ms");
+  CHECK(time_text(record, 1500ms) == "1,010\u00a0ms");
 }
 
 TEST_CASE("Nodes are counted from 1 by people", "[words]") {

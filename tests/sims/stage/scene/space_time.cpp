@@ -216,7 +216,7 @@ TEST_CASE("Below the lanes stand round values of the run's own clock", "[space-t
   for (std::size_t i = 1; i < ticks.size(); ++i) CHECK(ticks[i].x - ticks[i - 1].x >= 50);
   REQUIRE(ticks.size() >= 4);
   CHECK(ticks[1].words == "10\u00a0ms");
-  CHECK(ticks.back().words == "4000\u00a0ms");
+  CHECK(ticks.back().words == "4,000\u00a0ms");
 }
 
 TEST_CASE("What a message did is told by the run's own clock", "[space-time]") {

@@ -160,7 +160,7 @@ TEST_CASE("The clock waits at a question, and only the first answer counts", "[t
   CHECK(session.tasks().locks("dial"));
   session.navigator().advance_story(0);
   play::watch(session);
-  CHECK(task_words(session.tasks()).explanation.view() == "It was 7.");
+  CHECK(task_words(session.tasks()).explanation == "It was 7.");
   session.reset();
   play::open_task(session, "guess");
   play::watch(session);
@@ -197,7 +197,7 @@ TEST_CASE("Two hints come before the solution, which costs the score but not the
   play::open_task(session, "crack");
   for (const char* hint : {"Odd.", "Prime."}) {
     session.navigator().advance_story();
-    CHECK(task_words(session.tasks()).hint.view() == hint);
+    CHECK(task_words(session.tasks()).hint == hint);
   }
   session.navigator().advance_story();
   play::moves(session,
@@ -259,11 +259,11 @@ TEST_CASE("A URL opens in the Simulation view unless it names a task that its ru
 }
 
 TEST_CASE("A link that stops short of the solution earns nothing either", "[task-player]") {
-  for (const char* query : {"?task=crack&do=dial=7@0&at=0", "?task=crack&dial=7"}) {
-    const auto session = play::open(safe_sim, query);
-    CHECK(play::moves(*session, "pull ...") == safe_open);
-    CHECK_FALSE(session->tasks().record().has("crack", Flag::solved));
-  }
+  const auto session = play::open(safe_sim, "?task=crack&do=dial=7@0&at=0");
+  CHECK(play::moves(*session, "pull ...") == safe_open);
+  CHECK_FALSE(session->tasks().record().has("crack", Flag::solved));
+  // A setting is no move, so it can't bring a puzzle any closer to its solution.
+  CHECK(play::moves(*play::open(safe_sim, "?task=crack&dial=7"), "pull ...") == safe_stuck);
 }
 
 TEST_CASE("Progress is restored on another page, and malformed progress changes nothing",

@@ -1,0 +1,26 @@
+// A link that plays in an author's frame only borrows it. It keeps the frame's look, and carries the author's settings in
+// the parameter `defaults`, so that the page can give them back (sims/stage/session/url_settings.hpp).
+
+/** A link gets these from the frame, unless it sets them itself. */
+const LOOK = ['only', 'figure', 'timeline', 'goals', 'accent', 'theme', 'scale', 'renderer', 'lang'];
+
+/** These say how a page opens, and aren't settings. */
+const OPENING = ['name', 'do', 'at', 'play', 'program', 'progress', 'story', 'guide', 'score', 'paused', 'fuzz'];
+
+/** The id of a sim is the name of its folder. */
+export const simIdIn = (url: string): string | undefined => /([^/]*)\/[^/]*$/.exec(url.split(/[?#]/)[0]!)?.[1];
+
+/** The parameter that carries a page's settings, such as "&defaults=n%3D5". */
+export function defaultsParameter(page: URLSearchParams): string {
+  const settings = [...page].filter(([name]) => ![...LOOK, ...OPENING].includes(name));
+  const query = settings.map((setting) => setting.map(encodeURIComponent).join('=')).join('&');
+  return `&defaults=${encodeURIComponent(page.get('defaults') ?? query)}`;
+}
+
+/** What to append to a link that plays in a frame. Another sim has no use for the frame's settings. */
+export function borrowingParameters(link: URLSearchParams, frame: URLSearchParams, isSameSim: boolean): string {
+  const look = LOOK.filter((name) => frame.has(name) && !link.has(name))
+    .map((name) => `&${name}=${encodeURIComponent(frame.get(name)!)}`)
+    .join('');
+  return isSameSim ? look + defaultsParameter(frame) : look;
+}
