@@ -318,8 +318,8 @@ test('without a canvas the sim works in words', async ({ page }) => {
 test('a person can switch from the picture to words, keeps the chosen speed, and can switch back', async ({ page }) => {
   await openSim(page, '?w=1');
   await openLinks(page);
-  await page.getByRole('link', { name: manual.without_picture }).click();
-  await page.waitForURL(/renderer=none/);
+  await Promise.all([page.waitForEvent('load'), page.getByRole('link', { name: manual.without_picture }).click()]);
+  await expect(page).toHaveURL(/renderer=none/);
   await page.evaluate(() => microsim.ready);
   await expect(page.locator('#canvas')).toBeHidden();
   await openTab(page, 'experiments');

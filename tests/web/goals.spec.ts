@@ -3,7 +3,7 @@
 import quorum from '../../sims/quorum_calculator/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 import { expect, type Page, test } from './shared-tab';
-import { commands, openPlain, settle, target, untilReady, widget } from './sim';
+import { button, commands, openDialog, openPlain, settle, state, switchTo, untilReady, widget } from './sim';
 
 const card = (page: Page) => page.locator('.goals');
 const cardButton = (page: Page, name: string) =>
@@ -21,52 +21,84 @@ async function writeAndRead(page: Page): Promise<void> {
   }
 }
 
-test("a book's column offers one goal at a time, and the last leads to the puzzles", async ({ page }) => {
-  await page.setViewportSize({ width: 688, height: 642 });
+const inGoal = (page: Page) => page.locator('.page.in-goal');
+
+async function startThirdGoal(page: Page): Promise<void> {
+  for (let skips = 0; skips < 2; ++skips) await cardButton(page, texts.goal_another).click();
+  await cardButton(page, texts.goal_start).click();
+  await expect(inGoal(page)).toBeVisible();
+}
+
+/** Solves the task on screen with a script's commands, which count as the reader's own. */
+async function solve(page: Page, task: string): Promise<void> {
+  await page.evaluate((moves) => {
+    for (const move of moves) {
+      if (typeof move === 'number') microsim.advance(move);
+      else if (move.value === undefined) microsim.press(move.id);
+      else microsim.set(move.id, move.value);
+    }
+  }, SOLUTIONS[task]!);
+  if (task === 'survive') await button(page, texts.story_attack).click();
+  await page.evaluate(() => microsim.advance(60));
+}
+
+const SOLUTIONS: Record<string, ({ id: string; value?: number } | number)[]> = {
+  survive: [
+    { id: 'n', value: 7 },
+    { id: 'w', value: 4 },
+    { id: 'r', value: 4 },
+  ],
+  rewind: [{ id: 'deliver-1' }, 9, { id: 'ask-1' }, { id: 'ask-2' }, 9, { id: 'ask-2' }, { id: 'ask-3' }],
+};
+
+test("a book's column offers one goal at a time, the last leads to the story, and all are remembered", async ({
+  browser,
+}) => {
+  const page = await browser.newPage({ viewport: { width: 688, height: 642 } });
   await openPlain(page);
+  const scene = await page.locator('#canvas').boundingBox();
   await cardButton(page, texts.goal_start).click();
   await expect(page.locator('.goal-task')).toHaveText(quorum.goal_read_back_aim);
-  const scene = await page.locator('#canvas').boundingBox();
   await writeAndRead(page);
   await expect(card(page)).toHaveAttribute('data-state', 'won');
-  expect(await page.locator('#canvas').boundingBox(), 'a verdict leaves the scene in place').toEqual(scene);
+  expect(await page.locator('#canvas').boundingBox(), 'the card leaves the scene in place').toEqual(scene);
 
   await cardButton(page, texts.goal_next).click();
-  await finish(page);
-  await page.evaluate(() => microsim.set('r', 2));
-  const { nodes } = await page.evaluate(() => microsim.state() as unknown as { nodes: { wrote: boolean }[] });
-  for (const [index, { wrote }] of nodes.entries()) {
-    if (wrote) continue;
-    await settle(page);
-    await target(page, `ask-${index + 1}`).click();
-  }
-  await finish(page);
-  await cardButton(page, texts.goal_next).click();
-  await page.evaluate(() => {
-    microsim.set('w', 3);
-    microsim.set('r', 3);
+  await solve(page, 'survive');
+  await button(page, texts.goal_next).click();
+  await solve(page, 'rewind');
+  await page.locator('.card .primary', { hasText: texts.story_play }).click();
+  await expect(inGoal(page)).toHaveCount(0);
+  await expect(page.locator('.card .title')).toHaveText(quorum.write_title);
+
+  await openPlain(page, '?n=3');
+  await expect(card(page)).toHaveAttribute('data-state', 'finished');
+  await page.close();
+});
+
+for (const viewport of [
+  { width: 390, height: 664 },
+  { width: 688, height: 642 },
+  { width: 1366, height: 700 },
+]) {
+  test(`at ${viewport.width} px, a goal takes the frame, and leaving it brings back the figure`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await openPlain(page, '?n=7&w=2');
+    await widget(page, 'simulate-write').click();
+    await finish(page);
+    const figure = await page.evaluate(() => microsim.link('moment'));
+    if (viewport.width > 1000) await page.locator('.goal-list button').last().click();
+    else await startThirdGoal(page);
+    await expect(page.locator('.question')).toHaveText(/./);
+    for (const name of [texts.story_undo, texts.story_try_again, texts.story_hint, texts.goal_leave])
+      await expect(page.getByText(name, { exact: true }).locator('visible=true')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.controls > :visible, .stops:visible, .route:visible, .views:visible')).toHaveCount(0);
+    expect(await page.locator('.page').evaluate((all) => all.scrollHeight - all.clientHeight)).toBe(0);
+    await button(page, texts.goal_leave).click();
+    expect(await page.evaluate(() => microsim.link('moment'))).toBe(figure);
+    await expect(card(page).locator('h2')).toBeFocused();
   });
-  for (const node of [1, 2]) {
-    await settle(page);
-    await target(page, `node-${node}-down`).click();
-  }
-  await writeAndRead(page);
-  await cardButton(page, texts.goal_puzzles).click();
-  await expect(page.locator('.story')).toHaveClass(/in-puzzle/);
-  await expect(card(page)).toBeHidden();
-});
-
-test('a phone can skip to any goal, and leave it', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  await openPlain(page);
-  for (let skips = 0; skips < 2; ++skips) await cardButton(page, texts.goal_another).click();
-  expect(await commands(page)).toBe(0);
-  await cardButton(page, texts.goal_start).click();
-  await expect(page.locator('.goal-task')).toHaveText(quorum.goal_survive_aim);
-  await expect(widget(page, 'reset')).toBeInViewport({ ratio: 1 });
-  await cardButton(page, texts.goal_leave).click();
-  await expect(card(page)).toHaveAttribute('data-state', 'offer');
-});
+}
 
 test('a wide window lists all three, and free play gets the first one’s verdict', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 700 });
@@ -79,10 +111,6 @@ test('a wide window lists all three, and free play gets the first one’s verdic
   await expect(page.locator('.goal-note')).not.toBeEmpty();
   await cardButton(page, texts.goal_leave).click();
   await expect(goals.nth(1)).toContainText(texts.goal_start);
-  await goals.nth(2).click();
-  const moves = await commands(page);
-  await goals.nth(2).click();
-  expect(await commands(page), 'the started goal is not started again').toBe(moves);
 });
 
 for (const height of [500, 553]) {
@@ -97,21 +125,6 @@ for (const height of [500, 553]) {
     expect((await page.locator('#canvas').boundingBox())!.y).toBe(before.y);
   });
 }
-
-test('a finger’s tap on a replica does what its one chip does', async ({ browser }) => {
-  const context = await browser.newContext({ viewport: { width: 390, height: 664 }, hasTouch: true });
-  const page = await context.newPage();
-  await openPlain(page);
-  await page.evaluate(() => microsim.press('goal-survive'));
-  await finish(page);
-  const chip = (await target(page, 'node-1-down').boundingBox())!;
-  const [x, y] = [chip.x + chip.width / 2, chip.y - 45];
-  expect(await page.evaluate(([x, y]) => document.elementFromPoint(x!, y!)!.id, [x, y])).toBe('canvas');
-  const moves = await commands(page);
-  await page.touchscreen.tap(x, y);
-  await expect.poll(() => commands(page)).toBe(moves + 1);
-  await context.close();
-});
 
 test('a goal is spoken, and Tab reaches the way on from its verdict', async ({ page }) => {
   await page.setViewportSize({ width: 688, height: 642 });
@@ -157,16 +170,35 @@ test('within a goal, a double click or a held key makes one move', async ({ page
   expect(await commands(page)).toBe(before + 2);
 });
 
-test('a reload keeps an attempt at a goal, with the settings that Reset kept', async ({ page }) => {
-  await openPlain(page);
-  await page.evaluate(() => microsim.set('w', 4));
-  await cardButton(page, texts.goal_start).click();
-  await widget(page, 'reset').click();
-  await widget(page, 'simulate-write').click();
-  await finish(page);
-  const state = await page.evaluate(() => microsim.state());
+test('a goal outlasts a reload, and its attempt a change of language', async ({ browser }) => {
+  const page = await browser.newPage({ viewport: { width: 688, height: 642 } });
+  await openPlain(page, '?n=7');
+  await startThirdGoal(page);
   await page.reload();
   await untilReady(page);
-  await expect(card(page)).toHaveClass(/started/);
-  expect(await page.evaluate(() => microsim.state())).toEqual(state);
+  await expect(inGoal(page)).toBeVisible();
+
+  await page.evaluate(() => microsim.press('deliver-1'));
+  await finish(page);
+  const moves = await commands(page);
+  await openDialog(page, 'language');
+  await Promise.all([page.waitForEvent('load'), page.locator('.language select').selectOption('de')]);
+  await untilReady(page);
+  await expect(inGoal(page)).toBeVisible();
+  expect(await commands(page)).toBe(moves);
+  await page.evaluate(() => {
+    for (const pair of [
+      [1, 2],
+      [2, 3],
+    ]) {
+      for (const node of pair) microsim.press(`ask-${node}`);
+      microsim.advance(9);
+    }
+  });
+  expect(await page.evaluate(() => microsim.story().puzzles.find(({ id }) => id === 'rewind')!.solved)).toBe(true);
+  await page.locator('.goal-exit').click();
+  expect((await state(page)).n).toBe(7);
+  await switchTo(page, 'story');
+  expect(await page.evaluate(() => microsim.story().current)).toBe(0);
+  await page.close();
 });

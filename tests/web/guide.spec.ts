@@ -99,7 +99,10 @@ test('score=puzzles reports once the steps are done, and again after each puzzle
 
 /** Does something that loads the frame again, and waits for the new sim. */
 async function reopen(page: Page, action: () => Promise<unknown>): Promise<Frame> {
-  await Promise.all([page.waitForEvent('framenavigated', (frame) => frame !== page.mainFrame()), action()]);
+  const loadedAt = () => page.frames()[1]?.evaluate(() => performance.timeOrigin).catch(() => before) ?? before;
+  const before: number = await page.frames()[1]!.evaluate(() => performance.timeOrigin);
+  await action();
+  await expect.poll(loadedAt).not.toBe(before);
   await untilReady(page.frames()[1]!);
   return page.frames()[1]!;
 }

@@ -37,7 +37,7 @@ test.describe('in a German browser', () => {
     await openSim(page, '?w=2&do=simulate-write@0&at=1');
     const link = await page.evaluate(() => microsim.link('moment'));
     await openDialog(page, 'language');
-    await Promise.all([page.waitForURL(/lang=es/), page.locator('select:has([value=es])').selectOption('es')]);
+    await Promise.all([page.waitForEvent('load'), page.locator('select:has([value=es])').selectOption('es')]);
     await untilReady(page);
     expect((await page.evaluate(() => microsim.link('moment'))).replace('&lang=es', '')).toBe(link);
     await openSim(page);

@@ -21,7 +21,7 @@ const PARAMETER_SETS: Record<string, string>[] = [
   { w: '2', seed: '7', theme: 'dark', paused: '1', timeline: '1', guide: '0', scale: '1.5', renderer: 'auto' },
   { do: 'simulate-write@0', at: '1', play: '0', diagram: 'true', explore: 'true' },
   { only: 'first' },
-  { goals: '0', accent: '1565c0' },
+  { goals: '0', accent: '1565c0', defaults: 'n=3' },
   { 'link-version': '2', question: 'all', lang: 'en' },
   { score: 'puzzles', story: '1', task: 'read', progress: '1_read_write.d' },
   { figure: '1' },

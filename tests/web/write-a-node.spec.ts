@@ -202,7 +202,7 @@ test('a reload shows the same challenge and program, also after a change of lang
   expect(await state(page)).toMatchObject({ challenge: 'counter', program: 'own' });
 
   await openDialog(page, 'language');
-  await Promise.all([page.waitForURL(/lang=de/), page.locator('select:has([value=de])').selectOption('de')]);
+  await Promise.all([page.waitForEvent('load'), page.locator('select:has([value=de])').selectOption('de')]);
   await untilReady(page);
   expect(await state(page)).toMatchObject({ challenge: 'counter', program: 'own' });
   await page.locator('.cm-content').press('Control+End');
