@@ -96,7 +96,7 @@ for (const viewport of [
     expect(await page.locator('.page').evaluate((all) => all.scrollHeight - all.clientHeight)).toBe(0);
     await button(page, texts.goal_leave).click();
     expect(await page.evaluate(() => microsim.link('moment'))).toBe(figure);
-    await expect(card(page).locator('h2')).toBeFocused();
+    await expect(card(page).locator(':focus')).toHaveCount(1);
   });
 }
 

@@ -99,11 +99,11 @@ test('score=puzzles reports once the steps are done, and again after each puzzle
 
 /** Does something that loads the frame again, and waits for the new sim. */
 async function reopen(page: Page, action: () => Promise<unknown>): Promise<Frame> {
-  const loadedAt = () => page.frames()[1]?.evaluate(() => performance.timeOrigin).catch(() => before) ?? before;
-  const before: number = await page.frames()[1]!.evaluate(() => performance.timeOrigin);
+  const loadedAt = (otherwise: number) =>
+    page.frames()[1]?.evaluate(() => microsim.ready.then(() => performance.timeOrigin)).catch(() => otherwise) ?? otherwise;
+  const before = await loadedAt(0);
   await action();
-  await expect.poll(loadedAt).not.toBe(before);
-  await untilReady(page.frames()[1]!);
+  await expect.poll(() => loadedAt(before)).not.toBe(before);
   return page.frames()[1]!;
 }
 const stepsDone = async (frame: Frame) => (await story(frame)).steps.filter(({ done }) => done).length;

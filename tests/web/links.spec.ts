@@ -203,7 +203,7 @@ test('a link has at most 500 commands and 8 kB, and a longer one is refused with
   expect(await state(page)).toMatchObject({ w: 3 });
 
   await openSim(page, `?do=w=2@0,${'x'.repeat(8200)}@0`);
-  await expect(notice(page)).toContainText('8192');
+  await expect(notice(page)).toContainText('8,192');
   expect(await state(page)).toMatchObject({ w: 3 });
 });
 

@@ -64,7 +64,7 @@ test('a scenario shows each caption before its events, and ends where its link l
   await openSim(page, '?theme=dark');
   await openHelp(page);
   await page.getByRole('dialog').getByRole('link', { name: STALE.name }).click();
-  await page.waitForURL(/&link-version=[\d.]+&.*&play=1&theme=dark$/);
+  await page.waitForURL(/&link-version=[\d.]+&.*&play=1&theme=dark&defaults=/);
   await untilReady(page);
   const now = () => page.evaluate(() => microsim.now);
   for (const [i, { text }] of STALE.captions!.entries()) {

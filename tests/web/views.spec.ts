@@ -61,7 +61,7 @@ for (const [query, view, task] of [
   ['?progress=1__write.d', 'story', 'write'],
   ['?progress=1_read.f_write.d', 'simulation', 'read'],
   ['?seed=7&theme=dark', 'simulation', 'write'],
-  ['?story=1&n=7', 'simulation', 'write'],
+  ['?story=1&n=7', 'story', 'write'],
 ] as const) {
   test(`${query} opens the ${view} view`, async ({ page }) => {
     await open(page, query);

@@ -1,5 +1,5 @@
-// A link that plays in an author's frame only borrows it. It keeps the frame's look, and carries the author's settings in
-// the parameter `defaults`, so that the page can give them back (sims/stage/session/url_settings.hpp).
+// A link that plays in an author's frame only borrows it. Its parameter `defaults` has the frame's own parameters, so
+// that the page can keep their look and give their settings back (sims/stage/session/url_settings.hpp).
 
 /** A link gets these from the frame, unless it sets them itself. */
 const LOOK = ['only', 'figure', 'timeline', 'goals', 'accent', 'theme', 'scale', 'renderer', 'lang'];
@@ -17,10 +17,13 @@ export function defaultsParameter(page: URLSearchParams): string {
   return `&defaults=${encodeURIComponent(page.get('defaults') ?? query)}`;
 }
 
-/** What to append to a link that plays in a frame. Another sim has no use for the frame's settings. */
-export function borrowingParameters(link: URLSearchParams, frame: URLSearchParams, isSameSim: boolean): string {
+/** A link's query, with the look and the settings of its frame. Another sim has no use for those settings. */
+export function inFrame(query: string, frame: URLSearchParams): string {
+  const link = new URLSearchParams(query);
   const look = LOOK.filter((name) => frame.has(name) && !link.has(name))
     .map((name) => `&${name}=${encodeURIComponent(frame.get(name)!)}`)
     .join('');
-  return isSameSim ? look + defaultsParameter(frame) : look;
+  const isSameSim = !frame.has('name') || frame.get('name') === simIdIn(location.href);
+  const own = query.replace(/(^|&)defaults(=[^&]*)?(?=&|$)/g, '');
+  return (own + look + (isSameSim ? defaultsParameter(frame) : '')).replace(/^&/, '');
 }

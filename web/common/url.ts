@@ -3,7 +3,7 @@
 //
 // The engine interprets the parameters (sims/stage/session/session_builder.hpp).
 
-import { borrowingParameters, simIdIn } from './borrowing';
+import { inFrame, simIdIn } from './borrowing';
 import { withDecimalPoint } from './decimal';
 import { handedOverQuery } from './hand-over';
 import { MAX_LINK_LENGTH } from './limits';
@@ -77,21 +77,20 @@ export const navigationOf = ({ performance }: Window) =>
 /** The parameters that the sim opens with. */
 export const pageQuery = (): string => handedOverQuery() ?? urlQuery();
 
-/** The parameters of this page's URL, with whatever a same-origin frame's `src` has to add. */
+/** The parameters of this page's URL, with those that a link gets from the frame that it borrows. */
 export function urlQuery(): string {
   const frame = frameElement as HTMLIFrameElement | null;
-  if (!frame?.src) return repairedQuery(location);
-  const src = new URL(frame.src);
+  const src = frame?.src ? new URL(frame.src) : undefined;
   // Some servers redirect "main.html?w=2" to "main" and drop the query.
-  if (src.search && navigationOf(window)?.redirectCount && !/[?#]/.test(location.href))
+  if (src?.search && navigationOf(window)?.redirectCount && !/[?#]/.test(location.href))
     history.replaceState(history.state, '', src.search);
   const query = repairedQuery(location);
-  const link = new URLSearchParams(query);
+  const defaults = new URLSearchParams(query).get('defaults');
+  if (defaults !== null) return inFrame(query, new URLSearchParams(defaults));
   // Without embed.js, the browser itself follows a link whose `target` is the frame's name.
-  const isTargeted = frame.name && frame.getRootNode() === frame.ownerDocument && repairedQuery(src) !== hostQuery();
-  if (!isTargeted || link.has('defaults')) return query;
-  const isSameSim = simIdIn(src.href) === simIdIn(location.href);
-  return (query + borrowingParameters(link, new URLSearchParams(repairedQuery(src)), isSameSim)).replace(/^&/, '');
+  const isTarget = frame?.name && frame.getRootNode() === frame.ownerDocument;
+  if (!src || !isTarget || repairedQuery(src) === hostQuery()) return query;
+  return inFrame(query, new URLSearchParams(`name=${simIdIn(src.href)}&${repairedQuery(src)}`));
 }
 
 /**

@@ -1,6 +1,6 @@
 // Helpers for the sims on a host page, both plain iframes and <micro-sim> elements.
 
-import { borrowingParameters, simIdIn } from '../common/borrowing';
+import { simIdIn } from '../common/borrowing';
 import { element } from '../common/element';
 
 /** The iframes whose sim has sent at least one message. */
@@ -52,19 +52,13 @@ export const settingsFromUrl = (href: string): URLSearchParams =>
 
 let reloadCount = 0;
 
-/** The URL that the author gave each plain iframe, and the `src` that navigate() has left it with. */
-const authorsUrls = new WeakMap<HTMLIFrameElement, { url: string; src: string }>();
+/** What a link needs in order to borrow a frame with these parameters, which include the sim's `name`. */
+export const borrowing = (frame: URLSearchParams | string): string => `&defaults=${encodeURIComponent(`${frame}`)}`;
 
-/** Plays a link in a plain iframe, which keeps its look and its author's settings. */
+/** Plays a link in a plain iframe. An earlier link may have replaced its `src`. */
 export function borrowFrame(frame: HTMLIFrameElement, link: string): void {
-  const known = authorsUrls.get(frame);
-  const url = known?.src === frame.src ? known.url : frame.src;
-  navigate(
-    frame,
-    link,
-    borrowingParameters(settingsFromUrl(link), settingsFromUrl(url), simIdIn(link) === simIdIn(url)),
-  );
-  authorsUrls.set(frame, { url, src: frame.src });
+  const own = settingsFromUrl(frame.src);
+  navigate(frame, link, borrowing(own.get('defaults') ?? `name=${simIdIn(frame.src)}&${own}`));
 }
 
 /**

@@ -8,7 +8,6 @@
 
 import { DATA_SIMS_ADVICE, diagnoseMissingSim } from './diagnose';
 import { attempt } from '../common/attempt.mjs';
-import { borrowingParameters, simIdIn } from '../common/borrowing';
 import { element, setHidden } from '../common/element';
 import { countEarlierTwins, TWIN_NAME } from '../common/twins';
 import { lacksEndTag } from './end-tag';
@@ -18,7 +17,7 @@ import {
   elements,
   connectedFrames,
   parseSettings,
-  settingsFromUrl,
+  borrowing,
   navigate,
   postToSim,
 } from './frames';
@@ -152,9 +151,7 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
 
   /** Loads a link, which keeps this element's look and can give its settings back. */
   #play(url: string): void {
-    const wanted = this.#wantedSettings();
-    const isSameSim = simIdIn(new URL(url, document.baseURI).href) === wanted.get('name');
-    this.#open(url, borrowingParameters(settingsFromUrl(`${url}`), wanted, isSameSim));
+    this.#open(url, borrowing(this.#wantedSettings()));
   }
 
   #open(url: string, extraParams = ''): void {

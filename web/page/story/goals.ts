@@ -64,7 +64,11 @@ export class GoalCard {
     requireElement('.views').after(this.exit);
     this.exit.addEventListener('click', () => {
       story.leaveGoal();
-      this.heading.focus({ preventScroll: true });
+      // A wide window offers the next goal in its list instead of its card.
+      const offer = this.heading.checkVisibility()
+        ? this.heading
+        : this.list.querySelector('.goal-start')?.parentElement;
+      offer?.focus({ preventScroll: true });
     });
   }
 
