@@ -34,6 +34,7 @@ void lay_out_as_redis(ShardMap& slots) {
     for (; slot <= last && slot < redis_slots; ++slot) slots.move(slot, node.id);
   }
   for (; slot < redis_slots; ++slot) slots.move(slot, nodes[nodes.size() - 1].id);
+  slots.keep_ties();
 }
 
 }  // namespace distributed

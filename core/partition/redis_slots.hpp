@@ -26,7 +26,8 @@ std::string_view redis_key_tag(std::string_view key);
 std::size_t redis_slot(std::string_view key);
 
 /// Gives the nodes, in the order of their ids, the slots that `redis-cli --cluster create` would.
-/// Does nothing unless the map has 16384 shards and all weights are equal, as in Redis.
+/// Does nothing unless the map has 16384 shards and all weights are equal, as in Redis. Later
+/// changes leave the remainders where they are.
 void lay_out_as_redis(ShardMap& slots);
 
 }  // namespace distributed

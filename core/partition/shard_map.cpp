@@ -1,6 +1,5 @@
 #include "partition/shard_map.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "internal/arguments.hpp"
@@ -64,14 +63,22 @@ void ShardMap::merge(std::size_t shard) {
 }
 
 // How many shards each node should have. Shards are dealt one by one, each to the node with the
-// highest weight / (2 * its shards so far + 1). Ties go to the lowest id.
+// highest weight / (2 * its shards so far + 1).
 std::vector<std::size_t> ShardMap::shares() const {
+  std::vector<std::size_t> owned(nodes_.size());
+  for (const NodeId owner : owners_) {
+    if (keeps_ties_ && nodes_.contains(owner)) ++owned[nodes_.index(owner)];
+  }
   const std::vector<double> weights = scaled_weights(relative_weights(nodes_));
   std::vector<double> claims = weights;
   std::vector<std::size_t> shares(nodes_.size());
   for (std::size_t shard = 0; shard < size_; ++shard) {
-    const auto due =
-        static_cast<std::size_t>(std::max_element(claims.begin(), claims.end()) - claims.begin());
+    std::size_t due = 0;
+    for (std::size_t node = 1; node < claims.size(); ++node) {
+      const bool wins_tie =
+          claims[node] == claims[due] && shares[node] < owned[node] && shares[due] >= owned[due];
+      if (claims[node] > claims[due] || wins_tie) due = node;
+    }
     ++shares[due];
     claims[due] = weights[due] / static_cast<double>(2 * shares[due] + 1);
   }

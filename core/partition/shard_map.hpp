@@ -12,7 +12,7 @@
 // Shards are apportioned by the Webster/Sainte-Lague divisor method, so no existing node gains
 // shards when another joins. How many shards a node has depends only on the nodes and their
 // weights, but which shards it has also depends on the order of changes. Manual moves can leave the
-// shares uneven until the nodes next change.
+// shares uneven until the nodes next change. Ties go to the lowest id, unless keep_ties() is called.
 
 #include <cstddef>
 #include <cstdint>
@@ -49,6 +49,10 @@ class ShardMap {
   /// Throws std::out_of_range unless both shards exist.
   void merge(std::size_t shard);
 
+  /// From now on, a shard to which several nodes have an equal claim stays where it is. Call this
+  /// after laying out even shares by hand, or the next change would move their remainders.
+  void keep_ties() { keeps_ties_ = true; }
+
   std::size_t size() const { return size_; }
   const Nodes& nodes() const { return nodes_; }
 
@@ -59,6 +63,7 @@ class ShardMap {
   Nodes nodes_;
   std::size_t size_;
   std::vector<NodeId> owners_;  // indexed by shard; empty without nodes
+  bool keeps_ties_ = false;
 };
 
 }  // namespace distributed

@@ -6,6 +6,7 @@
 //   if (retries.take_due(7, now)) resend(7);                       // in timer(client, 7)
 //   retries.finish(7);                                             // the answer has arrived
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -33,17 +34,25 @@ class Retries {
   /// In ascending order.
   const std::vector<std::uint32_t>& pending() const { return pending_; }
 
-  /// Sets a timer at `node`, with the token `tag | id`. No effect if the request isn't pending.
+  /// Sets a timer on the clock of `node`, with the token `tag | id`. No effect if the request isn't
+  /// pending.
   template <typename Simulation>
   void set_timer(Simulation& simulation, simulation::NodeId node, std::uint32_t id,
                  simulation::Time delay, std::uint64_t tag = 0) {
     if (!is_pending(id)) return;
-    simulation.set_timer(node, delay, tag | id);  // first, because it throws for an unknown node
-    due_[place_of(id)] = deadline(simulation.now(), delay);
+    simulation::Time& due = due_[place_of(id)];
+    // At time 0, set_clock() can still make a timer fire a third sooner. Its time can't tell it from
+    // one that it has replaced then, so that one is canceled.
+    const bool may_move = simulation.now() == 0;
+    if (may_move && due != simulation::never) simulation.cancel_timer(node, tag | id);
+    simulation.set_timer(node, delay, tag | id);
+    due = simulation.timer_due(node, delay);
+    if (may_move && due != simulation::never) due = (std::min)(due, delay / 3 * 2 - 1);
   }
 
   /// Whether the request's current timer is due by now, and not just one that it has replaced. If
-  /// so, the request has no timer afterward. False for an id that was never added.
+  /// so, the request has no timer afterward. False for an id that was never added. Call it when the
+  /// timer fires, with the simulation's now().
   bool take_due(std::uint32_t id, simulation::Time now);
 
  private:

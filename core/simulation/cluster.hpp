@@ -43,6 +43,10 @@ class Cluster : public Base {
 
   /// These forward to Simulation and are documented in simulation/simulation.hpp.
   std::vector<Pulse<Kind>> in_flight() const { return simulation_.in_flight(); }
+  template <typename Visit>
+  void visit_in_flight(Visit visit) const {
+    simulation_.visit_in_flight(visit);
+  }
   std::uint64_t messages_sent() const { return simulation_.sent(); }
   Time next_event() const { return simulation_.next_event(); }
   Disturbance drop(MessageId message) { return simulation_.drop(message); }
@@ -52,6 +56,7 @@ class Cluster : public Base {
   }
   Disturbance hold(MessageId message) { return simulation_.hold(message); }
   void release(MessageId message, Time after = 0) { simulation_.release(message, after); }
+  Disturbance outlast_cuts(MessageId message) { return simulation_.outlast_cuts(message); }
   void pause(NodeId node) { simulation_.pause(node); }
   std::size_t resume(NodeId node, Backlog order = Backlog::in_order) {
     return simulation_.resume(node, order);

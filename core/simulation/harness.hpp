@@ -9,6 +9,7 @@
 //   harness.invalid_call("crash node 99", [](auto& db, Draw&) { db.crash(99); });
 //   harness.always("no follower is ahead", [](const auto& db) { return ...; });
 //   harness.at_rest("every write has ended", [](const auto& db) { return ...; });
+//   harness.sometimes("a failover happens", [](const auto& db) { return ...; });
 //   std::cout << harness.search(10'000).text();   // the failure, or what was and wasn't tested
 //
 // random_runs.hpp lists the kinds of fault and the options. A seed decides a whole run:
@@ -16,12 +17,21 @@
 //   1. It builds the cluster, sets the clocks within the option `clocks`, and enables a random
 //      subset of the operations and kinds of fault.
 //   2. It takes random steps: an operation, a fault, a repair or a wait. Every always() property is
-//      checked after each step, and after each instant at which the cluster handles an event.
+//      checked after each step, and after each instant at which the cluster handles an event. In
+//      half of the runs of a Cluster, the faults come from a chain of ambushes instead (see below).
 //   3. The faults stop, and all links and nodes are repaired. The cluster must become settled().
 //      Then agrees() and every at_rest() property must hold, and still hold a while later.
 //   4. Each operation that was a request in step 2 is repeated with its last choices, and must
 //      succeed. It gets two more tries than there are servers, so that its client can find the
 //      leader, and no link loses messages. Then the cluster must settle and agree again.
+//   5. In some runs of a ProtocolBase, one request is repeated once more, while the other clients
+//      keep repeating theirs. It must succeed within `time_to_settle`, unless `allows_starvation`.
+//
+// An ambush waits for a node to do something, such as to forward a request, answer a client, sync,
+// or send a kind of message that it hasn't sent lately. It then crashes, pauses or cuts off that
+// node, usually repairs the previous victim, and lets the next ambush begin. It may also hold the
+// victim's messages, and deliver them several ambushes later. So one leader after another fails
+// within a round trip of what it has just done. An ambush sees only who sends which `kind` to whom.
 //
 // An operation is a request if you say how to tell its success. It also is one if it adds a call to
 // the protocol's Recorder `history`, and then the call needs an answer. Failing both, it is one if
@@ -32,10 +42,10 @@
 //
 // An invalid call must throw std::logic_error, and the run must go on exactly as it would have
 // without that call. Any other exception is a failure, except that a history::Undecided makes the
-// seed undecided. A failing run is shrunk until no step can be removed, and is reported with its
-// transcript. A search also fails if it checks nothing: if it has no property, if nothing happens,
-// if no recorded call is ever answered, if the protocol ignores every fault of some kind, or if it
-// reads clocks whose bounds the test doesn't state.
+// seed undecided. A failing run is shrunk until no step can be removed and no wait halved, and is
+// reported with its transcript. A search also fails if it checks nothing: if it has no property, if
+// nothing happens, if no recorded call is ever answered, if the protocol ignores every fault of some
+// kind, or if it reads clocks whose bounds the test doesn't state.
 //
 // If the program ends during a search, as by a failed assert, the seed is printed to stderr. The
 // search forks a child process for that, so it works only on POSIX systems.
@@ -119,6 +129,12 @@ class Harness {
     test_.at_rest.push_back({std::move(name), wrap(std::move(holds))});
   }
 
+  /// A situation that some seed must reach, such as a change of leader, or else the search fails.
+  /// It is looked for whenever always() is checked, and a pass says how many seeds reached it.
+  void sometimes(std::string name, Property is_reached) {
+    test_.sometimes.push_back({std::move(name), wrap(std::move(is_reached))});
+  }
+
   /// Runs after the harness's own repairs, to undo other faults or to start a failover. It runs
   /// again after the fresh requests.
   void repair(Action action) { test_.repair = wrap(std::move(action)); }
@@ -133,8 +149,12 @@ class Harness {
   }
 
   /// Runs one seed. The same seed gives the same result, as long as the test is unchanged. Use
-  /// search(1, seed) to tell an undecided run from a pass.
-  std::optional<Failure> run(std::uint64_t seed) const { return search(1, seed).failure; }
+  /// search(1, seed) to tell an undecided run from a pass. One seed needn't reach any situation.
+  std::optional<Failure> run(std::uint64_t seed) const {
+    std::optional<Failure> failure = search(1, seed).failure;
+    if (failure && failure->kind == Failure::Kind::never_reached) return std::nullopt;
+    return failure;
+  }
 
   /// Runs `seeds` consecutive seeds, and stops at the first failure.
   SearchResult search(std::uint64_t seeds, std::uint64_t first_seed = 1) const {
@@ -267,9 +287,24 @@ class Harness {
       if constexpr (is_cluster) return &cluster().network();
       return nullptr;
     }
-    void deliver_now([[maybe_unused]] MessageId message) override {
+    void list_envelopes([[maybe_unused]] std::vector<Envelope>& envelopes) const override {
       if constexpr (is_cluster) {
-        if (cluster().hold(message) == Disturbance::done) cluster().release(message);
+        cluster().visit_in_flight([&](const Flight& flight, [[maybe_unused]] const auto& kind) {
+          std::uint32_t number = 0;
+          if constexpr (requires { static_cast<std::uint32_t>(kind); }) {
+            number = static_cast<std::uint32_t>(kind);
+          }
+          envelopes.push_back({flight.id, flight.from, flight.to, flight.arrives_at, number,
+                               flight.lost(), flight.copy_of != 0});
+        });
+      }
+    }
+    void outlast_cuts([[maybe_unused]] MessageId message) override {
+      if constexpr (is_cluster) cluster().outlast_cuts(message);
+    }
+    void deliver_after([[maybe_unused]] MessageId message, [[maybe_unused]] Time wait) override {
+      if constexpr (is_cluster) {
+        if (cluster().hold(message) == Disturbance::done) cluster().release(message, wait);
       }
     }
     void pause([[maybe_unused]] NodeId node) override {
@@ -283,34 +318,23 @@ class Harness {
       if constexpr (is_cluster) cluster().set_clock(node, clock);
     }
 
-    node_state::Probe probe() const override {
+    node_state::Probe& probe() override {
       if constexpr (has_base) return base().probe_;
+      return unused_probe;
+    }
+    node_state::Unsynced unsynced([[maybe_unused]] NodeId node) const override {
+      if constexpr (has_base) return base().states_.at(node).unsynced;
       return {};
     }
-    bool has_unsynced_writes([[maybe_unused]] NodeId node) const override {
-      if constexpr (has_base) return base().states_.at(node).has_unsynced_writes;
-      return false;
+    void keep_unsynced([[maybe_unused]] NodeId node,
+                       [[maybe_unused]] std::uint64_t writes) override {
+      if constexpr (has_base) {
+        auto& state = base().states_.at(node);
+        state.synced = writes == state.unsynced.writes ? state.written : state.torn.value();
+      }
     }
     void crash_client([[maybe_unused]] NodeId client) override {
       if constexpr (has_base) base().crash_client(client);
-    }
-    std::optional<NodeId> advance_to_sync(Time time,
-                                          [[maybe_unused]] std::uint32_t& syncs) override {
-#ifdef __cpp_exceptions
-      if constexpr (has_base) {
-        std::optional<NodeId> interrupted;
-        base().probe_.syncs_until_crash = syncs;
-        try {
-          protocol.advance_to(time);
-        } catch (const node_state::InterruptedSync& sync) {
-          interrupted = sync.node;
-        }
-        syncs = std::exchange(base().probe_.syncs_until_crash, 0);
-        return interrupted;
-      }
-#endif
-      protocol.advance_to(time);
-      return std::nullopt;
     }
 
     std::optional<bool> has_answers() const override {
@@ -341,6 +365,7 @@ class Harness {
     }
 
     mutable Protocol protocol;  // so that its queries work even if they aren't const
+    node_state::Probe unused_probe;
   };
 
   static Protocol& unwrap(TestedCluster& cluster) {

@@ -13,12 +13,16 @@
 // Keep each node's state in two structs of your own, so that a crash loses what a real one would:
 //
 //   struct Memory { bool leads = false; };     // a crash resets it to Memory{}
-//   struct Disk { int term = 0; };             // a crash resets it to what was last synced
+//   struct Disk { int term = 0; };             // a crash keeps what was synced
 //   struct Voter : ProtocolBase<Voter, Message, Memory, Disk> { ... };
 //
 //   write_disk(node).term = disk(node).term + 1;
 //   sync(node);                                // before anyone hears of the new term
 //   memory(node).leads = true;
+//
+// Each call of write_disk() starts one write. In a crash, the writes since the last sync are usually
+// lost, but all of them may survive, or only the first few. To change several fields atomically, change
+// them through one reference, with no other call of write_disk() for that node in between.
 //
 // A crash also cancels the node's timers, so start them again in on_restart(). Your other members
 // survive it, which suits options and a test's records. examples/lease uses all of this.
@@ -118,6 +122,7 @@ class ProtocolBase : public Cluster<Message> {
       : Cluster<Message>(Network(servers + clients, latency), rng),
         servers_(servers),
         states_(servers + clients) {
+    probe_.counts.resize(servers + clients);
     static_assert(!misdeclares_describe<Self, Message>,
                   "A message's `describe` must be a function `std::string describe(const "
                   "Message&)` in the message's namespace, not a member");
@@ -126,10 +131,10 @@ class ProtocolBase : public Cluster<Message> {
   void send(NodeId from, NodeId to, Message message) {
     this->simulation_.send(from, to, std::move(message));
     if (!this->up(from)) return;  // nothing was sent, so it mustn't count as a reply
-    last_event_with_effect_ = events_handled();
+    probe_.last_event_with_effect = events_handled();
     probe_.last_to_act = from;
     if (from >= servers_ && to < servers_) ++probe_.requests;
-    if (from < servers_ && to >= servers_) ++probe_.replies;
+    if (from < servers_ && to >= servers_) ++probe_.counts[to].replies;
   }
   /// Calls timer(node, token) after `delay` on the node's clock, unless the node crashes first.
   void set_timer(NodeId node, Time delay, std::uint64_t token) {
@@ -140,25 +145,32 @@ class ProtocolBase : public Cluster<Message> {
     this->simulation_.cancel_timer(node, token);
   }
 
-  /// The node's disk, to change. A crash undoes the change, unless sync() has returned since.
+  /// The node's disk, to change. A crash may undo the change, unless sync() has returned since.
   Disk& write_disk(NodeId node) {
-    states_.at(node).has_unsynced_writes = true;
-    return states_[node].written;
+    auto& state = states_.at(node);
+    const std::uint64_t earlier = state.unsynced.writes++;
+    // This gives each place between two writes the same chance, and keeps only one copy.
+    if (earlier > 0 && probe_.tears && (*probe_.tears)() % earlier == 0) {
+      state.torn = state.written;
+      state.unsynced.before_tear = earlier;
+    }
+    return state.written;
   }
 
-  /// Makes all of the node's writes durable, at once. If the handler has already sent a message or
-  /// synced, the harness may crash the server here instead. It ends the handler with an exception,
-  /// so don't call this from a destructor or a noexcept function, or under a `catch (...)`.
+  /// Makes all of the node's writes durable. The harness may crash the node here instead, whether
+  /// a handler, an operation or a restart has called it. At least the last write is then lost. That
+  /// crash is an exception, so don't call this from a destructor or a noexcept function, or under a
+  /// `catch (...)`.
   void sync(NodeId node) {
-    node_state::State<Memory, Disk>& state = states_.at(node);
+    auto& state = states_.at(node);
     if (!this->up(node)) return;
-    if (state.has_unsynced_writes) {
-      if (node < servers_) crash_if_due(node);
-      last_event_with_effect_ = events_handled();
-      this->transcript().add_sync(this->now(), node);
-    }
+    // Even without a new call of write_disk(), the caller may have written through an old reference.
+    crash_if_due(node);
+    probe_.last_event_with_effect = events_handled();
+    ++probe_.counts[node].syncs;
+    this->transcript().add_sync(this->now(), node);
     state.synced = state.written;
-    state.has_unsynced_writes = false;
+    state.unsynced = {};
   }
 
  private:
@@ -168,16 +180,18 @@ class ProtocolBase : public Cluster<Message> {
   static constexpr bool has_disk_ = !std::is_same_v<Disk, node_state::None>;
 
   void lose_state(NodeId node) {
-    node_state::State<Memory, Disk>& state = states_[node];
+    auto& state = states_[node];
     state.memory = Memory{};
     state.written = state.synced;
-    state.has_unsynced_writes = false;
+    state.unsynced = {};
   }
 
-  // Before a handler's first effect, a crash is the same as one before the handler.
+  // Before a handler's first effect, a crash that tears no write is the same as one before the handler.
   void crash_if_due([[maybe_unused]] NodeId node) {
 #ifdef __cpp_exceptions
-    if (probe_.syncs_until_crash == 0 || last_event_with_effect_ != events_handled()) return;
+    if (probe_.syncs_until_crash == 0 || node >= probe_.first_spared) return;
+    const bool can_tear = states_[node].unsynced.before_tear > 0;
+    if (probe_.last_event_with_effect != events_handled() && !can_tear) return;
     if (--probe_.syncs_until_crash == 0) throw node_state::InterruptedSync{node};
 #endif
   }
@@ -185,7 +199,6 @@ class ProtocolBase : public Cluster<Message> {
   std::size_t servers_;
   std::vector<node_state::State<Memory, Disk>> states_;
   mutable node_state::Probe probe_;
-  std::uint64_t last_event_with_effect_ = 0;
 };
 
 }  // namespace distributed::simulation

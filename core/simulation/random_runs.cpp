@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "internal/arguments.hpp"
+#include "internal/harness/ambush.hpp"
 #include "internal/harness/gaps.hpp"
 #include "internal/harness/player.hpp"
 #include "internal/harness/watchdog.hpp"
@@ -77,6 +78,31 @@ void shrink_with_new_choices(std::vector<Step>& steps, Generator rng, const Fail
   }
 }
 
+// Halves the waits and leaves out parts of the ambushes. Returns whether any step has changed.
+template <typename Fails>
+bool trim_steps(std::vector<Step>& steps, const Fails& fails) {
+  constexpr unsigned most_halvings = 15;
+  bool has_changed = false;
+  const auto try_trim = [&](Step& step, unsigned trim) {
+    if (trim == step.trim) return;
+    const std::uint8_t before = std::exchange(step.trim, static_cast<std::uint8_t>(trim));
+    if (fails(steps)) {
+      has_changed = true;
+    } else {
+      step.trim = before;
+    }
+  };
+  for (Step& step : steps) {
+    if (step.kind == Step::Kind::wait || step.kind == Step::Kind::idle) {
+      for (const unsigned more : {8U, 4U, 2U, 1U})
+        try_trim(step, std::min(step.trim + more, most_halvings));
+    } else if (step.kind == Step::Kind::ambush) {
+      for (unsigned part = 1; part <= Ambush::no_lag; part *= 2) try_trim(step, step.trim | part);
+    }
+  }
+  return has_changed;
+}
+
 Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::string& broken) {
   Plan plan = plan_run(test, seed);
   const auto replay = [&](const std::vector<Step>& steps, Transcribe transcribe) {
@@ -91,6 +117,7 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
   if (!fails(plan.steps)) return flaky;
   shrink(plan.steps, fails);
   shrink_with_new_choices(plan.steps, Generator{seed}, fails);
+  while (trim_steps(plan.steps, fails)) shrink(plan.steps, fails);
 
   // Only this run calls describe(). If that throws, the transcript says so, and the failure stands.
   const Played shown = replay(plan.steps, Transcribe::yes);
@@ -103,7 +130,12 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
     if (broken == rejection_changes_nothing && played.fingerprint != shown.fingerprint)
       return flaky;
   }
-  return Failure{seed, broken, plan.steps.size(), shown.transcript};
+  return Failure{seed,
+                 broken,
+                 plan.steps.size(),
+                 shown.transcript,
+                 Failure::Kind::broken,
+                 shown.full_transcript};
 }
 
 void check_test(const ProtocolTest& test) {
@@ -138,6 +170,10 @@ std::string Failure::text() const {
   if (kind == Kind::nothing_checked) {
     return phrase({"The search checked nothing, because ", property, ".\n"});
   }
+  if (kind == Kind::never_reached) {
+    return phrase({"Nothing failed, but no seed reached the situation \"", property,
+                   "\", so the search isn't a pass.\n"});
+  }
   if (kind == Kind::not_reproducible) {
     constexpr const char* cause =
         "The protocol or a property depends on more than the seed. The usual cause is a static or\n"
@@ -162,7 +198,13 @@ std::string SearchResult::text() const {
   for (const Fault fault : all_faults) {
     append(text, {", ", plural_name(fault), ": ", coverage.count(fault)});
   }
-  text += "\nNot tested:\n";
+  append(text, {", ambushes: ", coverage.ambushes,
+                ", requests under load: ", coverage.requests_under_load, "\n"});
+  if (!coverage.situations.empty()) text += "Reached:\n";
+  for (const auto& [name, seeds] : coverage.situations) {
+    append(text, {"  - \"", name, "\" in ", seeds, seeds == 1 ? " seed\n" : " seeds\n"});
+  }
+  text += "Not tested:\n";
   for (const std::string& gap : untested) append(text, {"  - ", gap, "\n"});
   return text;
 }
@@ -171,6 +213,8 @@ SearchResult run_seeds(const ProtocolTest& test, std::uint64_t seeds, std::uint6
   check_test(test);
   Watchdog watchdog{first_seed};
   SearchResult result;
+  for (const auto& situation : test.sometimes)
+    result.coverage.situations.push_back({situation.name});
   for (std::uint64_t passed = 0; passed < seeds; ++passed) {
     const std::uint64_t seed = first_seed + passed;
     watchdog.set_seed(seed);
@@ -191,9 +235,14 @@ SearchResult run_seeds(const ProtocolTest& test, std::uint64_t seeds, std::uint6
   }
   if (const std::optional<std::string> reason = why_empty(test, result)) {
     result.failure = Failure{.property = *reason, .kind = Failure::Kind::nothing_checked};
-  } else {
-    result.untested = list_untested(test, result.coverage);
+    return result;
   }
+  for (const auto& [name, reached_by] : result.coverage.situations) {
+    if (reached_by > 0) continue;
+    result.failure = Failure{.property = name, .kind = Failure::Kind::never_reached};
+    return result;
+  }
+  result.untested = list_untested(test, result.coverage);
   return result;
 }
 

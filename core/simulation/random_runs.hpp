@@ -23,17 +23,18 @@ enum class Fault : std::uint8_t {
   partition,    ///< the nodes are split into two or three groups
   one_way_cut,  ///< a link fails in one direction
   loss,         ///< a message is dropped, or a link starts to lose some of its messages
-  delay,        ///< a message is delayed, so that others overtake it
-  duplicate,    ///< a message arrives twice
-  pause,        ///< a server or a client stops for a while, and then handles what piled up
-  /// A server crashes with unsynced writes: now if one has any, or else inside a later sync().
+  delay,      ///< a message arrives late, even after a cut has healed or its sender has lost power
+  duplicate,  ///< a message arrives on time, and a copy arrives with it or at any later time
+  pause,      ///< a server or a client stops for a while, and then handles what piled up
+  /// A server crashes with unsynced writes, or inside a sync(). So does a client, if clients crash.
   crash_before_sync,
   client_crash,  ///< a client crashes and restarts, usually with a request in flight
   clock_offset,  ///< the clocks start apart
   clock_drift,   ///< the clocks, and so the timers, run fast or slow
+  torn_write,    ///< in a crash, the first of a node's unsynced writes survive, or all of them
 };
 
-constexpr std::size_t fault_kinds = static_cast<std::size_t>(Fault::clock_drift) + 1;
+constexpr std::size_t fault_kinds = static_cast<std::size_t>(Fault::torn_write) + 1;
 
 /// How wrong the clocks may be. Most of those that the harness draws are at a bound.
 struct ClockBounds {
@@ -49,8 +50,8 @@ struct HarnessOptions {
   Time pace = milliseconds(20);
   /// How long the cluster may take to settle after the repairs, and to answer a fresh request.
   Time time_to_settle = seconds(120);
-  /// The most steps in one run. By default, that is 300 for every eighth seed, and 60 for the others,
-  /// because short runs are quick and find most bugs.
+  /// The most steps in one run. By default, that is 300 for every eighth seed. Other runs have at
+  /// most 60, or 150 with ambushes, because short runs are quick and find most bugs.
   std::optional<std::uint32_t> steps{};
   /// Faults that the protocol doesn't claim to tolerate. Leaving out crashes leaves out power
   /// losses and crashes before a sync.
@@ -70,6 +71,9 @@ struct HarnessOptions {
   /// Whether a majority of the servers must be enough to serve fresh requests. If so, half of the runs
   /// check that before the others restart, so a client must be able to turn to another server.
   bool needs_only_majority = false;
+  /// Whether a request may wait for as long as other clients keep the cluster busy, as for an unfair
+  /// lock. If so, fresh requests only run alone.
+  bool allows_starvation = false;
 };
 
 /// What a property returns: true, false, Check::broken("node 2 has an older value"), or an optional
@@ -101,6 +105,7 @@ struct Failure {
     broken,            ///< Harness::run(seed) fails in the same way
     not_reproducible,  ///< a replay of this or an earlier seed differs; there is no transcript
     nothing_checked,   ///< the test is empty or its faults have no effect; `property` says why
+    never_reached,     ///< no seed got to the sometimes() situation that `property` names
   };
 
   std::uint64_t seed = 0;
@@ -108,8 +113,9 @@ struct Failure {
   std::size_t steps = 0;     ///< how many steps are left after shrinking
   std::string transcript{};  ///< the options, the shrunk run and the final state
   Kind kind = Kind::broken;
+  std::string full_transcript{};  ///< the same with one line for each event, and no repeats folded
 
-  /// All of the above, for printing.
+  /// The seed, the property and `transcript`, for printing.
   std::string text() const;
 };
 
@@ -127,7 +133,9 @@ struct Coverage {
   std::array<std::uint64_t, fault_kinds> faults{};
   /// By Fault: those that had a target, but left it unchanged.
   std::array<std::uint64_t, fault_kinds> ignored_faults{};
-  std::uint64_t drops = 0;  ///< the losses of a single message
+  std::uint64_t ambushes = 0;  ///< the times that a node's own activity has triggered faults
+  std::uint64_t requests_under_load = 0;  ///< that succeeded while other clients kept working
+  std::uint64_t drops = 0;                ///< the losses of a single message
   std::uint64_t restarts = 0;
   std::uint64_t ignored_restarts = 0;
   bool has_read_clock = false;  ///< whether local_time() was called in any run
@@ -137,6 +145,12 @@ struct Coverage {
     std::uint64_t fresh_requests = 0;  ///< that succeeded after the repairs
   };
   std::vector<Operation> by_operation;  ///< in the order in which the test added them
+
+  struct Situation {
+    std::string name;
+    std::uint64_t seeds = 0;  ///< that reached it
+  };
+  std::vector<Situation> situations;  ///< one for each sometimes()
 
   std::uint64_t count(Fault fault) const { return faults[static_cast<std::size_t>(fault)]; }
   std::uint64_t fresh_requests() const;
@@ -153,6 +167,17 @@ struct SearchResult {
   bool passed() const { return !failure && undecided.empty(); }
   /// The failure, or else what was tested and what wasn't.
   std::string text() const;
+};
+
+/// What the harness can see of a message in flight without knowing the protocol.
+struct Envelope {
+  MessageId id = 0;
+  NodeId from = 0;
+  NodeId to = 0;
+  Time arrives_at = 0;
+  std::uint32_t kind = 0;
+  bool is_lost = false;
+  bool is_copy = false;
 };
 
 /// A cluster as the harness drives it. What the protocol lacks returns null or has no effect.
@@ -181,17 +206,18 @@ class TestedCluster {
   virtual bool duplicate(MessageId message, Time behind) = 0;
   /// These reach the protocol's Cluster. Its network has the clients too.
   virtual const Network* nodes() const = 0;
-  virtual void deliver_now(MessageId message) = 0;  ///< if it is still in flight
+  virtual void list_envelopes(std::vector<Envelope>& envelopes) const = 0;  ///< in any order
+  virtual void outlast_cuts(MessageId message) = 0;
+  virtual void deliver_after(MessageId message, Time wait) = 0;  ///< if it is still in flight
   virtual void pause(NodeId node) = 0;
   virtual std::size_t resume(NodeId node, Backlog order) = 0;
   virtual void set_clock(NodeId node, const NodeClock& clock) = 0;
   /// These reach its ProtocolBase.
-  virtual node_state::Probe probe() const = 0;
-  virtual bool has_unsynced_writes(NodeId node) const = 0;
+  virtual node_state::Probe& probe() = 0;
+  virtual node_state::Unsynced unsynced(NodeId node) const = 0;
+  /// Makes the unsynced writes durable: all of them, or else those before the tear.
+  virtual void keep_unsynced(NodeId node, std::uint64_t writes) = 0;
   virtual void crash_client(NodeId client) = 0;
-  /// Like advance_to(), but counts down Probe::syncs_until_crash. If that interrupts a handler, it
-  /// stops there and returns the handler's node.
-  virtual std::optional<NodeId> advance_to_sync(Time time, std::uint32_t& syncs_until_crash) = 0;
   /// These forward to the protocol's Recorder.
   virtual std::optional<bool> has_answers() const = 0;
   virtual std::size_t recorded_calls() const = 0;
@@ -233,6 +259,7 @@ struct ProtocolTest {
   std::vector<NamedAction> invalid_calls;
   std::vector<NamedProperty> always;
   std::vector<NamedProperty> at_rest;
+  std::vector<NamedProperty> sometimes;
   std::vector<Exemption> exemptions;
   // Each of these may be empty.
   Action repair;

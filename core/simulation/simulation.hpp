@@ -96,9 +96,13 @@ class Simulation {
   void set_timer(NodeId node, Time delay, std::uint64_t token) {
     Flight flight;
     flight.to = node;
+    queue_.push(timer_due(node, delay), Event{Message{}, flight, token, network_.crashes(node)});
+  }
+
+  /// When such a timer would be due, in true time.
+  Time timer_due(NodeId node, Time delay) const {
     const NodeClock& clock = network_.clock(node);
-    const Time due = clock.drift == 0 ? later(now_, delay) : clock.due(now_, delay);
-    queue_.push(due, Event{Message{}, flight, token, network_.crashes(node)});
+    return clock.drift == 0 ? later(now_, delay) : clock.due(now_, delay);
   }
 
   /// Cancels any timers of the node that have this token.
@@ -183,6 +187,10 @@ class Simulation {
     ++handled_;
     Event event = queue_.pop();
     Flight& flight = event.flight;
+    if (std::exchange(event.outlasts_cuts, false) && !flight.lost() &&
+        !network_.connected(flight.from, flight.to)) {
+      lose(event, Loss::cut);
+    }
     if (network_.paused(flight.to) && network_.up(flight.to) && !flight.lost()) {
       if (event.is_on_link()) event.epoch = network_.crashes(flight.to);
       event.has_piled_up = true;
@@ -229,6 +237,16 @@ class Simulation {
       }
     });
     return pulses;
+  }
+
+  /// Calls visit(flight, kind) for each of those, in any order. It is faster than in_flight(), but
+  /// a message whose link was cut at this instant may not be marked as lost yet.
+  template <typename Visit>
+  void visit_in_flight(Visit visit) const {
+    queue_.contains([&](const Event& event) {
+      if (!event.is_timer()) visit(event.flight, event.message.kind);
+      return false;
+    });
   }
 
   /// Whether no message is in flight.
@@ -310,6 +328,14 @@ class Simulation {
     if (!event->flight.lost()) note(What::delayed, *event);
   }
 
+  /// Lets the message survive cuts of its link, as if it waited in a router. It is still lost if the
+  /// link is cut when it arrives.
+  Disturbance outlast_cuts(MessageId message) {
+    const auto [event, found] = find(message);
+    if (event) event->outlasts_cuts = true;
+    return found;
+  }
+
   /// Starts or stops tracing messages. Stopping keeps what was recorded.
   void record(bool on) {
     notice_cuts();
@@ -337,6 +363,7 @@ class Simulation {
     std::uint64_t token;
     std::uint32_t epoch;        // the link's cut count while on it, or else the node's crash count
     bool has_piled_up = false;  // it came due while its node was paused
+    bool outlasts_cuts = false;
 
     bool is_timer() const { return flight.id == 0; }
     bool is_on_link() const { return !is_timer() && !has_piled_up; }
@@ -399,7 +426,8 @@ class Simulation {
   // Whether the link was cut while the message was in flight, and this has not been recorded yet.
   bool cut_off(const Event& event) const {
     const Flight& flight = event.flight;
-    return !flight.lost() && network_.cuts(flight.from, flight.to) != event.epoch;
+    if (flight.lost() || event.outlasts_cuts) return false;
+    return network_.cuts(flight.from, flight.to) != event.epoch;
   }
 
   // Callers may cut links through network() at any time. This marks the affected messages as lost

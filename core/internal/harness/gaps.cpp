@@ -68,7 +68,7 @@ void list_missing_faults(const ProtocolTest& test, const Coverage& coverage,
       append(left_out, {plural_name(fault), ", "});
     } else if (const char* missing = missing_for(fault, test)) {
       untested.push_back(phrase({plural_name(fault), ", for lack of ", missing}));
-    } else if (fault == Fault::crash_before_sync) {
+    } else if (fault == Fault::crash_before_sync || fault == Fault::torn_write) {
       untested.push_back(phrase({plural_name(fault), ", which found no unsynced write to lose"}));
     } else {
       append(missed, {plural_name(fault), ", "});
@@ -96,6 +96,12 @@ void list_missing_requests(const ProtocolTest& test, const Coverage& coverage,
     }
   }
   if (!unchecked.empty()) untested.push_back("success after the repairs, for " + unchecked);
+  if (test.options.allows_starvation) {
+    untested.emplace_back("success under load, which the options leave out");
+  } else if (coverage.requests_under_load == 0 && coverage.fresh_requests() > 0) {
+    untested.emplace_back(
+        "success under load, for lack of a ProtocolBase with requests from two nodes");
+  }
   for (const ProtocolTest::Exemption& exemption : test.exemptions) {
     untested.push_back(phrase({"\"", exemption.operation, "\" may fail: ", exemption.reason}));
   }
@@ -107,7 +113,7 @@ const char* plural_name(Fault fault) {
   constexpr const char* names[fault_kinds] = {
       "crashes",       "power losses", "partitions", "one-way cuts",          "losses",
       "delays",        "duplicates",   "pauses",     "crashes before a sync", "client crashes",
-      "clock offsets", "clock drifts"};
+      "clock offsets", "clock drifts", "torn writes"};
   return names[static_cast<std::size_t>(fault)];
 }
 
@@ -143,7 +149,11 @@ std::vector<std::string> list_untested(const ProtocolTest& test, const Coverage&
   list_missing_requests(test, coverage, untested);
   if (!test.options.needs_only_majority && coverage.count(Fault::crash) > 0)
     untested.emplace_back("success while a minority stays down, for lack of needs_only_majority");
-  untested.emplace_back("clocks that jump and disks that corrupt data, which the harness lacks");
+  if (!test.traits.is_cluster)
+    untested.emplace_back("ambushes, for lack of a protocol that derives from Cluster");
+  untested.emplace_back(
+      "clocks that jump, and disks that corrupt data, reorder writes or tear a single write, which "
+      "the harness lacks");
   return untested;
 }
 

@@ -7,6 +7,7 @@
 #include "../../text/number.hpp"
 #include "../../text/phrase.hpp"
 #include "../lists.hpp"
+#include "plan.hpp"
 
 namespace distributed::simulation {
 namespace {
@@ -43,6 +44,13 @@ const char* order_text(Backlog order) {
   return "";
 }
 
+// Not always the next sync, or a handler's later ones would never be reached.
+std::uint32_t draw_syncs_until_crash(Generator& rng) {
+  std::uint32_t most = 2;
+  while (most < 1024 && bernoulli(rng, 0.5)) most *= 2;
+  return 1 + uniform_below(rng, most);
+}
+
 const char* participle_of(Fault message_fault) {
   if (message_fault == Fault::loss) return "dropped";
   return message_fault == Fault::delay ? "delayed" : "duplicated";
@@ -56,29 +64,32 @@ Time random_wait(Generator& rng, Time pace) {
   return microseconds(static_cast<double>(pace) * scale * uniform_unit(rng));
 }
 
-Injector::Injector(TestedCluster& cluster, Transcript& transcript, const HarnessOptions& options,
+Injector::Injector(TestedCluster& cluster, Transcript& transcript, const ProtocolTest& test,
                    Coverage& coverage)
     : cluster_(cluster),
       transcript_(transcript),
-      options_(options),
+      test_(test),
+      options_(test.options),
       coverage_(coverage),
-      // Even a lost message keeps a cluster from settling until it would have arrived.
-      stragglers_(cluster, std::min(500 * options.pace, options.time_to_settle / 4)),
-      has_constructor_read_clock_(cluster.probe().has_read_clock) {}
+      stragglers_(cluster, test.options),
+      has_constructor_read_clock_(cluster.probe().has_read_clock) {
+  const bool do_clients_crash = is_enabled(Fault::client_crash, test);
+  cluster.probe().first_spared =
+      do_clients_crash ? UINT32_MAX : static_cast<NodeId>(cluster.servers());
+}
 
 void Injector::inject(Fault fault, Generator& rng) {
   const Effect effect = attempt(fault, rng);
   count(fault, effect);
   const bool makes_late = fault == Fault::delay || fault == Fault::duplicate;
-  if (makes_late && effect != Effect::ignored && cluster_.nodes() && bernoulli(rng, 0.5))
-    stragglers_.catch_next(fault, rng);
-}
-
-void Injector::follow_messages() {
-  if (stragglers_.is_active()) stragglers_.follow(exposed_flights());
+  if (makes_late && effect != Effect::ignored && cluster_.nodes() && bernoulli(rng, 0.5)) {
+    const std::uint32_t messages = 1 + uniform_below(rng, 12);
+    stragglers_.set({fault, messages}, rng.split());
+  }
 }
 
 void Injector::end_pending_faults() {
+  has_faults_ended_ = true;
   syncs_until_crash_ = 0;
   stragglers_.release_all();
 }
@@ -99,20 +110,23 @@ Injector::Effect Injector::attempt(Fault fault, Generator& rng) {
     case Fault::one_way_cut:
       return spoil_link(fault, rng);
     case Fault::loss:
-      return bernoulli(rng, 0.25) ? spoil_link(fault, rng) : disturb_message(fault, rng);
+      return bernoulli(rng, 0.25) ? spoil_link(fault, rng) : disturb_any_message(fault, rng);
     case Fault::delay:
     case Fault::duplicate:
-      return disturb_message(fault, rng);
+      return disturb_any_message(fault, rng);
     case Fault::pause:
-      return pause(rng);
+      return pause(pick_node(cluster_.nodes()->size(), rng));
     case Fault::crash_before_sync:
       return crash_before_sync(rng);
     case Fault::client_crash:
-      return crash_client(rng);
+      return crash_any_client(rng);
     case Fault::clock_offset:
       return offset_clocks(rng);
     case Fault::clock_drift:
       return drift_clocks(rng);
+    case Fault::torn_write:
+      cluster_.probe().tears = rng;
+      return Effect::not_yet;
   }
   return Effect::no_target;
 }
@@ -126,7 +140,7 @@ NodeId Injector::pick_node(std::size_t among, Generator& rng) const {
 
 Injector::Effect Injector::crash(Fault fault, Generator& rng) {
   if (!cluster_.can_crash() || cluster_.servers() == 0) return Effect::no_target;
-  return crash_server(pick_node(cluster_.servers(), rng), fault, rng);
+  return crash_briefly(pick_node(cluster_.servers(), rng), fault, rng);
 }
 
 Injector::Effect Injector::crash_server(NodeId node, Fault fault, Generator& rng) {
@@ -135,7 +149,7 @@ Injector::Effect Injector::crash_server(NodeId node, Fault fault, Generator& rng
   const Network* network = cluster_.network();
   const std::uint32_t crashes = network ? network->crashes(node) : 0;
   say(phrase({"* node ", node, fault == Fault::power_loss ? " loses power" : " crashes",
-              cluster_.has_unsynced_writes(node) ? ", and loses its unsynced writes" : ""}));
+              settle_writes(node, rng)}));
   cluster_.crash(node);
 
   // A protocol's own crash() may hide the one that takes the node down. It may also restart the
@@ -147,36 +161,98 @@ Injector::Effect Injector::crash_server(NodeId node, Fault fault, Generator& rng
   }
   if (fault == Fault::power_loss) {
     for (const Flight& flight : exposed_flights()) {
-      if (flight.from == node) cluster_.drop(flight.id);
+      if (flight.from == node && !stragglers_.holds(flight.id)) cluster_.drop(flight.id);
     }
   }
   if (!is_listed) crashed_.push_back(node);
   if (sent_before_pause_.contains(node)) resume(node, Backlog::in_order);
-  // A restart that the others don't notice tests what the node keeps on disk.
-  if (bernoulli(rng, 0.25)) restart(node);
   return was_up ? Effect::done : Effect::no_target;
+}
+
+Injector::Effect Injector::crash_briefly(NodeId node, Fault fault, Generator& rng) {
+  const Effect effect = crash_server(node, fault, rng);
+  // A restart that the others don't notice tests what the node keeps on disk.
+  if (effect != Effect::ignored && bernoulli(rng, 0.25)) restart(node, rng);
+  return effect;
+}
+
+// Decides which unsynced writes survive the crash that is about to happen, and says so.
+std::string Injector::settle_writes(NodeId node, Generator& rng) {
+  const bool is_in_sync = std::exchange(is_in_sync_, false);
+  const node_state::Unsynced unsynced = cluster_.unsynced(node);
+  if (unsynced.writes == 0) return "";
+  std::uint64_t kept = 0;
+  if (cluster_.probe().tears && bernoulli(rng, 0.75)) {
+    // A sync that keeps every write might as well have returned. A test that takes notes after
+    // sync() couldn't know that those writes are durable.
+    kept = is_in_sync || bernoulli(rng, 0.5) ? unsynced.before_tear : unsynced.writes;
+  }
+  if (kept == 0) return ", and loses its unsynced writes";
+  cluster_.keep_unsynced(node, kept);
+  count(Fault::torn_write, Effect::done);
+  if (kept == unsynced.writes) return ", but its unsynced writes survive";
+  return phrase({", and keeps only the first ", kept, " of its ", unsynced.writes,
+                 " unsynced writes (each call of write_disk() starts one)"});
 }
 
 Injector::Effect Injector::crash_before_sync(Generator& rng) {
   const std::vector<NodeId> exposed = indexes_where(
-      cluster_.servers(), [this](NodeId node) { return cluster_.has_unsynced_writes(node); });
+      cluster_.servers(), [this](NodeId node) { return cluster_.unsynced(node).writes > 0; });
   // Some server may always have unsynced writes, which mustn't keep every sync from being hit.
   if (exposed.empty() || bernoulli(rng, 0.25)) {
-    // Not always the next one, or a handler's later syncs would never be reached.
-    syncs_until_crash_ = bernoulli(rng, 0.5) ? 1 : 2 + uniform_below(rng, 3);
+    syncs_until_crash_ = draw_syncs_until_crash(rng);
     sync_crash_rng_ = rng;
     return Effect::not_yet;
   }
-  return crash_server(random_item(rng, exposed), Fault::crash, rng);
+  return crash_briefly(random_item(rng, exposed), Fault::crash, rng);
+}
+
+bool Injector::interrupt(const std::function<void()>& code) {
+#ifdef __cpp_exceptions
+  if (syncs_until_crash_ > 0) {
+    node_state::Probe& probe = cluster_.probe();
+    probe.syncs_until_crash = std::exchange(syncs_until_crash_, 0);
+    probe.last_event_with_effect.reset();  // it was an earlier handler's
+    try {
+      code();
+    } catch (const node_state::InterruptedSync& sync) {
+      crash_in_sync(sync.node);
+      return true;
+    } catch (...) {
+      probe.syncs_until_crash = 0;
+      throw;
+    }
+    syncs_until_crash_ = std::exchange(probe.syncs_until_crash, 0);
+    return false;
+  }
+#endif
+  code();
+  return false;
+}
+
+void Injector::crash_in_sync(NodeId node) {
+  say(phrase({"* node ", node, " is about to sync its disk"}));
+  is_in_sync_ = true;
+  Generator rng = sync_crash_rng_.split();
+  const bool is_server = node < cluster_.servers();
+  count(Fault::crash_before_sync,
+        is_server ? crash_briefly(node, Fault::crash, rng) : crash_client(node, rng));
+}
+
+// Recovery is rare and short, so a crash that waits for just any sync would seldom fall into it.
+void Injector::recover(const std::function<void()>& code, Generator& rng) {
+  const bool is_aimed_at = !has_faults_ended_ && syncs_until_crash_ == 0 &&
+                           is_enabled(Fault::crash_before_sync, test_) && bernoulli(rng, 0.25);
+  if (is_aimed_at) {
+    syncs_until_crash_ = draw_syncs_until_crash(rng);
+    sync_crash_rng_ = rng.split();
+  }
+  interrupt(code);
+  if (is_aimed_at) syncs_until_crash_ = 0;
 }
 
 void Injector::advance_to(Time time) {
-  if (const std::optional<NodeId> node = cluster_.advance_to_sync(time, syncs_until_crash_)) {
-    say(phrase({"* node ", *node, " is about to sync its disk"}));
-    count(Fault::crash_before_sync, crash_server(*node, Fault::crash, sync_crash_rng_));
-    cluster_.advance_to(time);
-  }
-  follow_messages();
+  if (interrupt([&] { cluster_.advance_to(time); })) cluster_.advance_to(time);
   // The replies to an unbounded backlog would look like a message storm.
   const std::uint64_t sent = cluster_.messages_sent().value_or(0);
   for (auto next = sent_before_pause_.begin(); next != sent_before_pause_.end();) {
@@ -185,7 +261,7 @@ void Injector::advance_to(Time time) {
   }
 }
 
-Injector::Effect Injector::crash_client(Generator& rng) {
+Injector::Effect Injector::crash_any_client(Generator& rng) {
   const auto servers = static_cast<NodeId>(cluster_.servers());
   std::vector<NodeId> clients;
   for (const Flight& flight : cluster_.in_flight()) {
@@ -198,17 +274,19 @@ Injector::Effect Injector::crash_client(Generator& rng) {
     for (NodeId node = servers; node < cluster_.nodes()->size(); ++node) clients.push_back(node);
   }
   if (clients.empty()) return Effect::no_target;
-  const NodeId client = random_item(rng, clients);
+  return crash_client(random_item(rng, clients), rng);
+}
+
+Injector::Effect Injector::crash_client(NodeId client, Generator& rng) {
   const std::uint32_t crashes = cluster_.nodes()->crashes(client);
-  say(phrase({"* client ", client, " crashes and restarts"}));
-  cluster_.crash_client(client);
+  say(phrase({"* client ", client, " crashes and restarts", settle_writes(client, rng)}));
+  recover([&] { cluster_.crash_client(client); }, rng);
   if (sent_before_pause_.contains(client)) resume(client, Backlog::in_order);
   return cluster_.nodes()->crashes(client) != crashes ? Effect::done : Effect::no_target;
 }
 
-Injector::Effect Injector::pause(Generator& rng) {
+Injector::Effect Injector::pause(NodeId node) {
   const Network& nodes = *cluster_.nodes();
-  const NodeId node = pick_node(nodes.size(), rng);
   if (!nodes.up(node) || nodes.paused(node)) return Effect::no_target;
   say(phrase({"* node ", node, " pauses"}));
   cluster_.pause(node);
@@ -276,20 +354,43 @@ Injector::Effect Injector::drift_clocks(Generator& rng) {
   return drifts ? Effect::done : Effect::no_target;
 }
 
-void Injector::restart(NodeId node) {
+void Injector::restart(NodeId node, Generator& rng) {
   const bool was_up = cluster_.up(node).value_or(false);
   say(phrase({"* node ", node, " restarts"}));
-  cluster_.restart(node);
   const bool had_crashed_it = std::erase(crashed_, node) > 0;
+  recover([&] { cluster_.restart(node); }, rng);
   // A node that silently stays down would leave recovery untested.
-  const bool is_up = cluster_.up(node).value_or(true);
+  const bool has_crashed_again = contains(crashed_, node);
+  const bool is_up = has_crashed_again || cluster_.up(node).value_or(true);
   if (!is_up) say(phrase({"! node ", node, " is still down after the protocol's restart()"}));
   if (was_up || !had_crashed_it) return;
   ++(is_up ? coverage_.restarts : coverage_.ignored_restarts);
 }
 
 void Injector::restart_one(Generator& rng) {
-  if (!crashed_.empty()) restart(random_item(rng, crashed_));
+  if (!crashed_.empty()) restart(random_item(rng, crashed_), rng);
+}
+
+void Injector::stop(NodeId node, Fault fault, Generator& rng) {
+  if (fault == Fault::pause) {
+    pause(node);  // it counts when the node resumes
+  } else if (cluster_.can_crash() && cluster_.up(node).value_or(true)) {
+    count(fault, crash_server(node, fault, rng));
+  }
+}
+
+void Injector::revive(NodeId node, Generator& rng) {
+  if (contains(crashed_, node)) restart(node, rng);
+  if (cluster_.nodes()->paused(node)) resume(node, any_order(rng));
+}
+
+void Injector::reboot(NodeId node, Fault fault, Generator& rng) {
+  if (node >= cluster_.servers()) {
+    if (is_enabled(Fault::client_crash, test_)) count(Fault::client_crash, crash_client(node, rng));
+  } else if (!contains(crashed_, node)) {
+    stop(node, fault, rng);
+    if (contains(crashed_, node)) restart(node, rng);
+  }
 }
 
 bool Injector::restart_majority() {
@@ -299,7 +400,8 @@ bool Injector::restart_majority() {
       down += !cluster_.up(node).value_or(true);
     return down;
   };
-  while (!crashed_.empty() && 2 * count_down() >= cluster_.servers()) restart(crashed_.back());
+  while (!crashed_.empty() && 2 * count_down() >= cluster_.servers())
+    restart(crashed_.back(), sync_crash_rng_);
   return count_down() > 0 && 2 * count_down() < cluster_.servers();
 }
 
@@ -329,11 +431,37 @@ Injector::Effect Injector::partition(Generator& rng) {
   const std::uint32_t sides = bernoulli(rng, 0.25) ? 3 : 2;
   std::vector<std::vector<NodeId>> groups(sides);
   for (NodeId node = 0; node < nodes; ++node) groups[uniform_below(rng, sides)].push_back(node);
-  say(phrase({"* the network is partitioned:", groups_text(groups)}));
+  return partition(groups);
+}
+
+void Injector::split(const std::vector<std::vector<NodeId>>& groups) {
+  if (cluster_.network()) count(Fault::partition, partition(groups));
+}
+
+Injector::Effect Injector::partition(const std::vector<std::vector<NodeId>>& groups) {
   Network& network = *cluster_.network();
+  std::size_t nodes = 0;
+  for (const std::vector<NodeId>& group : groups) nodes += group.size();
+  if (nodes > network.size()) return Effect::no_target;
+  say(phrase({"* the network is partitioned:", groups_text(groups),
+              nodes < network.size() ? " (the clients' links stay as they are)" : ""}));
   const std::uint64_t cuts = network.cuts();
   network.partition(groups, nodes);
   return network.cuts() > cuts ? Effect::done : Effect::no_target;
+}
+
+void Injector::cut_one_way(NodeId node, Direction direction) {
+  if (node >= linked_nodes()) return;
+  const bool is_outgoing = direction == Direction::outgoing;
+  say(is_outgoing ? phrase({"* the links from node ", node, " to the servers are cut"})
+                  : phrase({"* the links from the servers to node ", node, " are cut"}));
+  Network& network = *cluster_.network();
+  const std::uint64_t cuts = network.cuts();
+  for (NodeId server = 0; server < cluster_.servers(); ++server) {
+    if (server != node)
+      network.cut_one_way(is_outgoing ? node : server, is_outgoing ? server : node);
+  }
+  if (network.cuts() > cuts) count(Fault::one_way_cut, Effect::done);
 }
 
 Injector::Effect Injector::spoil_link(Fault fault, Generator& rng) {
@@ -356,22 +484,37 @@ Injector::Effect Injector::spoil_link(Fault fault, Generator& rng) {
   return Effect::done;
 }
 
-Injector::Effect Injector::disturb_message(Fault fault, Generator& rng) {
+Injector::Effect Injector::disturb_any_message(Fault fault, Generator& rng) {
   const std::vector<Flight> flights = exposed_flights();
   if (flights.empty()) return Effect::no_target;
   const Flight flight = random_item(rng, flights);
   const Time later = std::max<Time>(1, random_wait(rng, options_.pace));
+  return disturb_message(flight, fault,
+                         fault == Fault::duplicate && bernoulli(rng, 0.25) ? 0 : later);
+}
+
+bool Injector::drop(const Envelope& message) {
+  for (const Flight& flight : exposed_flights()) {
+    if (flight.id != message.id) continue;
+    const Effect effect = disturb_message(flight, Fault::loss, 0);
+    count(Fault::loss, effect);
+    return effect == Effect::done;
+  }
+  return false;
+}
+
+Injector::Effect Injector::disturb_message(const Flight& flight, Fault fault, Time later) {
+  const std::size_t flights_before = exposed_flights().size();
   if (fault == Fault::delay && flight.arrives_at == never) return Effect::no_target;  // it is held
   // Nothing would release its copy, which could then arrive long after the faults have stopped.
   if (fault == Fault::duplicate && stragglers_.holds(flight.id)) return Effect::no_target;
   bool is_done = false;
   if (fault == Fault::loss) is_done = cluster_.drop(flight.id);
   if (fault == Fault::delay) is_done = cluster_.delay(flight.id, later);
-  if (fault == Fault::duplicate)
-    is_done = cluster_.duplicate(flight.id, bernoulli(rng, 0.25) ? 0 : later);
+  if (fault == Fault::duplicate) is_done = cluster_.duplicate(flight.id, later);
   if (!is_done) return Effect::no_target;
   // A protocol's own drop(), delay() or duplicate() may hide the engine's.
-  if (cluster_.network() && !has_changed(flight, fault, flights.size())) return Effect::ignored;
+  if (cluster_.network() && !has_changed(flight, fault, flights_before)) return Effect::ignored;
   if (fault == Fault::loss) ++coverage_.drops;
   // The engine adds these to its own transcript. Without one, a failure would omit the fault that caused it.
   if (!cluster_.transcript())
@@ -412,14 +555,14 @@ void Injector::heal() {
 
 void Injector::repair_everything() {
   say("* the faults stop");
-  end_pending_faults();
   heal();
-  while (!crashed_.empty()) restart(crashed_.front());
+  end_pending_faults();
+  while (!crashed_.empty()) restart(crashed_.front(), sync_crash_rng_);
   // An operation may have crashed others. Without a network, there is no telling which.
   const Network* network = cluster_.network();
   for (NodeId node = 0; node < cluster_.servers(); ++node) {
     if (!network) cluster_.restart(node);
-    if (network && !network->up(node)) restart(node);
+    if (network && !network->up(node)) restart(node, sync_crash_rng_);
   }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 // Injects the harness's faults into a cluster, and repairs them.
 
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -14,7 +15,9 @@ Time random_wait(Generator& rng, Time pace);
 
 class Injector {
  public:
-  Injector(TestedCluster& cluster, Transcript& transcript, const HarnessOptions& options,
+  enum class Direction : std::uint8_t { outgoing, incoming };
+
+  Injector(TestedCluster& cluster, Transcript& transcript, const ProtocolTest& test,
            Coverage& coverage);
 
   /// Counts the fault in the coverage, if it takes effect.
@@ -24,10 +27,26 @@ class Injector {
   /// Resumes one of the paused nodes, or all of them. False if there is none.
   bool resume_one(Generator& rng);
   bool resume_all(Generator& rng);
-  /// Handles the cluster's events up to `time`, with the faults that strike between or inside them.
+  /// Handles the cluster's events up to `time`, with the faults that strike inside them.
   void advance_to(Time time);
-  /// Call this after anything that may have sent a message.
-  void follow_messages();
+  /// Runs the protocol's code, and crashes the node in a sync() if that is due. True if it was.
+  bool interrupt(const std::function<void()>& code);
+  Stragglers& stragglers() { return stragglers_; }
+
+  // Faults with a given target. They are counted too, and do nothing if the target is out of reach.
+
+  /// Pauses a node, or crashes a server or cuts its power.
+  void stop(NodeId node, Fault fault, Generator& rng);
+  /// Restarts or resumes the node, if it is down or paused.
+  void revive(NodeId node, Generator& rng);
+  /// Crashes a server or a client, and restarts it.
+  void reboot(NodeId node, Fault fault, Generator& rng);
+  /// The groups must have all nodes up to some number.
+  void split(const std::vector<std::vector<NodeId>>& groups);
+  /// Cuts the links between the node and the servers.
+  void cut_one_way(NodeId node, Direction direction);
+  bool drop(const Envelope& message);
+
   /// Cancels a crash that still waits for a sync, and lets the held messages go on.
   void end_pending_faults();
   /// Restarts the servers that crashed last, until a majority is up. False if none is left down.
@@ -51,18 +70,25 @@ class Injector {
   NodeId pick_node(std::size_t among, Generator& rng) const;
   Effect crash(Fault fault, Generator& rng);
   Effect crash_server(NodeId node, Fault fault, Generator& rng);
+  Effect crash_briefly(NodeId node, Fault fault, Generator& rng);
+  std::string settle_writes(NodeId node, Generator& rng);
   Effect crash_before_sync(Generator& rng);
-  Effect crash_client(Generator& rng);
-  void restart(NodeId node);
-  Effect pause(Generator& rng);
+  void crash_in_sync(NodeId node);
+  void recover(const std::function<void()>& code, Generator& rng);
+  Effect crash_any_client(Generator& rng);
+  Effect crash_client(NodeId client, Generator& rng);
+  void restart(NodeId node, Generator& rng);
+  Effect pause(NodeId node);
   void resume(NodeId node, Backlog order);
   std::vector<NodeId> paused_nodes() const;
   Effect offset_clocks(Generator& rng);
   Effect drift_clocks(Generator& rng);
   void count(Fault fault, Effect effect);
   Effect partition(Generator& rng);
+  Effect partition(const std::vector<std::vector<NodeId>>& groups);
   Effect spoil_link(Fault fault, Generator& rng);
-  Effect disturb_message(Fault fault, Generator& rng);
+  Effect disturb_any_message(Fault fault, Generator& rng);
+  Effect disturb_message(const Flight& flight, Fault fault, Time later);
   bool has_changed(const Flight& flight, Fault fault, std::size_t flights_before) const;
   std::vector<Flight> exposed_flights() const;
   std::uint32_t linked_nodes() const;
@@ -70,6 +96,7 @@ class Injector {
 
   TestedCluster& cluster_;
   Transcript& transcript_;
+  const ProtocolTest& test_;
   const HarnessOptions& options_;
   Coverage& coverage_;
   Stragglers stragglers_;
@@ -78,6 +105,8 @@ class Injector {
   std::map<NodeId, std::uint64_t> sent_before_pause_;  // for each node that it has paused
   std::uint32_t syncs_until_crash_ = 0;                // 0 unless a crash waits for a sync
   Generator sync_crash_rng_{0};
+  bool is_in_sync_ = false;  // while a node crashes inside sync()
+  bool has_faults_ended_ = false;
   bool has_constructor_read_clock_;
 };
 

@@ -8,7 +8,8 @@
 namespace distributed::simulation {
 namespace {
 
-constexpr Fault clock_faults[] = {Fault::clock_offset, Fault::clock_drift};
+// These hold for a whole run.
+constexpr Fault lasting_faults[] = {Fault::clock_offset, Fault::clock_drift, Fault::torn_write};
 
 // The kinds of step that a run uses, each listed once for every unit of its weight. Leaving kinds
 // out finds more than mixing them all, because one kind often undoes what another has set up.
@@ -23,9 +24,7 @@ std::vector<Step> draw_mix(const ProtocolTest& test, Generator& rng) {
     enable({Step::Kind::operation, which}, 0.8, 6);
   }
   for (const Fault fault : all_faults) {
-    if (!is_enabled(fault, test) || std::count(clock_faults, std::end(clock_faults), fault) > 0) {
-      continue;
-    }
+    if (!is_enabled(fault, test) || std::ranges::count(lasting_faults, fault) > 0) continue;
     enable({Step::Kind::fault, static_cast<std::size_t>(fault)}, 0.5, 3);
   }
   enable({Step::Kind::restart}, 0.8, 4);
@@ -60,11 +59,42 @@ void add_idle_time(std::vector<Step>& steps, Generator& rng) {
     steps.insert(first, {Step::Kind::idle, 100, rng()});
 }
 
+// The ambushes come first, and wait in a chain. The other steps keep the clients busy meanwhile. Each
+// strike ends the current idle step, so operations follow closely on it.
+std::vector<Step> draw_ambush_run(const ProtocolTest& test, std::vector<Step> mix,
+                                  std::uint32_t count, Generator& rng) {
+  std::vector<Step> operations = mix;
+  std::erase_if(operations, [](const Step& step) { return step.kind != Step::Kind::operation; });
+  std::erase_if(mix, [](const Step& step) { return step.kind == Step::Kind::invalid_call; });
+  const double share_of_mix = bernoulli(rng, 0.25) ? 0.15 : 0;
+  const double share_of_operations = test.operations.empty() ? 0 : 0.2 + 0.4 * uniform_unit(rng);
+  const auto most_paces = random_item<std::size_t>(rng, {3, 6, 12, 24});
+
+  std::vector<Step> styles(1 + uniform_below(rng, 3), {Step::Kind::ambush});
+  for (Step& style : styles) style.which = static_cast<std::uint32_t>(rng());
+  std::vector<Step> steps;
+  if (bernoulli(rng, 0.5)) steps.push_back({Step::Kind::idle, 40});
+  for (std::uint32_t left = 1 + count / 6; left > 0; --left)
+    steps.push_back(random_item(rng, styles));
+  while (steps.size() < count) {
+    if (bernoulli(rng, share_of_mix)) {
+      steps.push_back(random_item(rng, mix));
+    } else if (!operations.empty() && bernoulli(rng, share_of_operations)) {
+      steps.push_back(random_item(rng, operations));
+    } else {
+      steps.push_back({Step::Kind::idle, most_paces});
+    }
+  }
+  steps.resize(count);
+  return steps;
+}
+
 }  // namespace
 
 bool is_left_out(Fault fault, const HarnessOptions& options) {
   // These are crashes too, so they would break a protocol that doesn't tolerate crashes.
-  const bool is_crash = fault == Fault::power_loss || fault == Fault::crash_before_sync;
+  const bool is_crash =
+      fault == Fault::power_loss || fault == Fault::crash_before_sync || fault == Fault::torn_write;
   return contains(options.without, fault) || (is_crash && contains(options.without, Fault::crash));
 }
 
@@ -76,6 +106,7 @@ const char* missing_for(Fault fault, const ProtocolTest& test) {
     case Fault::pause:
       return traits.is_cluster ? nullptr : cluster;
     case Fault::crash_before_sync:
+    case Fault::torn_write:
       return traits.has_disk ? nullptr : "a ProtocolBase with a Disk";
     case Fault::client_crash:
       return traits.has_mortal_clients ? nullptr
@@ -100,21 +131,24 @@ Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
   Plan plan{.options_seed = rng(), .repair_seed = rng(), .steps = {}};
   const std::vector<Step> mix = draw_mix(test, rng);
   // The clocks are set first, so that none jumps. They are steps so that the shrinker can drop them.
-  for (const Fault fault : clock_faults) {
+  for (const Fault fault : lasting_faults) {
     if (!is_enabled(fault, test) || !bernoulli(rng, 0.75)) continue;
     plan.steps.push_back({Step::Kind::fault, static_cast<std::size_t>(fault), rng()});
   }
   // Long runs start at once, so that a search of any size finds the bugs that need one.
-  const std::uint32_t most_steps = test.options.steps.value_or(seed % 8 == 0 ? 300 : 60);
-  const std::int64_t steps = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
-  for (std::int64_t serial = 1; serial <= steps; ++serial) {
-    Step step = random_item(rng, mix);
+  const bool has_ambushes = test.traits.is_cluster && bernoulli(rng, 0.5);
+  const std::uint32_t usual_steps = has_ambushes ? 150 : 60;
+  const std::uint32_t most_steps = test.options.steps.value_or(seed % 8 == 0 ? 300 : usual_steps);
+  const std::uint32_t count = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
+  std::vector<Step> steps;
+  if (has_ambushes) steps = draw_ambush_run(test, mix, count, rng);
+  while (steps.size() < count) steps.push_back(random_item(rng, mix));
+  for (Step& step : steps) {
     step.seed = rng();
-    step.serial = serial;
+    step.serial = ++plan.last_serial;
     plan.steps.push_back(step);
   }
-  plan.last_serial = steps;
-  add_idle_time(plan.steps, rng);
+  if (!has_ambushes) add_idle_time(plan.steps, rng);
   return plan;
 }
 

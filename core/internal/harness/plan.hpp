@@ -13,7 +13,8 @@ inline constexpr Fault all_faults[] = {
     Fault::crash,        Fault::power_loss,   Fault::partition,
     Fault::one_way_cut,  Fault::loss,         Fault::delay,
     Fault::duplicate,    Fault::pause,        Fault::crash_before_sync,
-    Fault::client_crash, Fault::clock_offset, Fault::clock_drift};
+    Fault::client_crash, Fault::clock_offset, Fault::clock_drift,
+    Fault::torn_write};
 
 /// Whether the option `without` rules the fault out.
 bool is_left_out(Fault fault, const HarnessOptions& options);
@@ -32,13 +33,16 @@ struct Step {
     fault,
     restart,
     heal,
-    resume
+    resume,
+    ambush
   };
   Kind kind = Kind::wait;
-  std::size_t which =
-      0;  ///< the index of the operation or call, the Fault, or the most paces to idle
+  /// The index of the operation or call, the Fault, the most paces to idle, or an ambush's style.
+  std::size_t which = 0;
   std::uint64_t seed = 0;
   std::int64_t serial = 0;  ///< the step's place in the original plan, from 1
+  /// What the shrinker has taken off: how often to halve a wait, or the bits of Ambush::Trim.
+  std::uint8_t trim = 0;
 };
 
 struct Plan {

@@ -9,8 +9,11 @@
 #include "../../history/verdict.hpp"
 #include "../../random/distributions.hpp"
 #include "../../text/phrase.hpp"
+#include "../lists.hpp"
 #include "abridge.hpp"
+#include "ambushes.hpp"
 #include "injector.hpp"
+#include "load.hpp"
 #include "request.hpp"
 
 namespace distributed::simulation {
@@ -50,7 +53,10 @@ class Player {
         cluster_(cluster),
         transcript_(transcript),
         coverage_(coverage),
-        injector_(cluster, transcript, test.options, coverage) {}
+        injector_(cluster, transcript, test, coverage),
+        observer_(cluster),
+        ambushes_(cluster, test, injector_),
+        is_reached_(test.sometimes.size()) {}
 
   Played play(const Plan& plan) {
     last_serial_ = plan.last_serial;
@@ -59,6 +65,7 @@ class Player {
       for (const Step& step : plan.steps) {
         if (!is_over_) take(step);
       }
+      ambushes_.end();
       if (!is_over_) come_to_rest(plan);
     });
     // After an exception, the cluster may be in no condition to describe itself.
@@ -66,11 +73,22 @@ class Player {
     if (!thrown) thrown = thrown_by([&] { final_state = state(); });
     if (thrown) end_on(*thrown);
     coverage_.instants += instants_;
+    coverage_.ambushes += ambushes_.strikes();
+    for (std::size_t which = 0; which < is_reached_.size(); ++which)
+      coverage_.situations[which].seeds += is_reached_[which];
     coverage_.has_read_clock = coverage_.has_read_clock || cluster_.probe().has_read_clock;
     note_answers(cluster_.has_answers());
-    Played played{broken_, xxh64(final_state, fingerprint_), abridged(transcript_.text()),
-                  is_undecided_, unreplied_};
-    if (!final_state.empty()) played.transcript += "State: " + final_state + "\n";
+    Played played{broken_,
+                  xxh64(final_state, fingerprint_),
+                  short_transcript(),
+                  is_undecided_,
+                  unreplied_,
+                  transcript_.text(),
+                  instants_};
+    if (!final_state.empty()) {
+      for (std::string* text : {&played.transcript, &played.full_transcript})
+        append(*text, {"State: ", final_state, "\n"});
+    }
     return played;
   }
 
@@ -79,10 +97,10 @@ class Player {
     Generator rng{step.seed};
     switch (step.kind) {
       case Step::Kind::wait:
-        wait(rng);
+        wait(step.trim, rng);
         break;
       case Step::Kind::idle:
-        idle(static_cast<Time>(step.which) * test_.options.pace, rng);
+        idle((static_cast<Time>(step.which) * test_.options.pace) >> step.trim, rng);
         break;
       case Step::Kind::operation:
         operate(step);
@@ -102,46 +120,99 @@ class Player {
       case Step::Kind::resume:
         if (injector_.resume_one(rng)) run_until(cluster_.now());
         break;
+      case Step::Kind::ambush:
+        // What was sent earlier mustn't look like a cue.
+        if (!is_observing()) observer_.look(Observer::After::step);
+        ambushes_.add(step);
+        break;
     }
     after_step();
   }
 
   void after_step() {
-    injector_.follow_messages();
+    check_state();
+    react(Observer::After::step);
+  }
+
+  void check_state() {
     mark_history();
     check(test_.always);
+    for (std::size_t which = 0; which < is_reached_.size(); ++which) {
+      if (is_reached_[which]) continue;
+      const std::optional<Check> result = evaluate(test_.sometimes[which].holds);
+      is_reached_[which] = result && result->holds;
+    }
+  }
+
+  // Looking at the messages takes time, so it is done only while a fault depends on them.
+  bool is_observing() { return ambushes_.is_watching() || injector_.stragglers().is_active(); }
+
+  void react(Observer::After after) {
+    if (is_over_) return;
+    if (is_observing()) {
+      observer_.look(after);
+      injector_.stragglers().follow(observer_.sent());
+    }
+    // The next ambush may be waiting for what a restart has just sent.
+    if (ambushes_.react(observer_)) after_step();
   }
 
   void operate(const Step& step) {
     ++coverage_.operations;
     ++coverage_.by_operation[step.which].drawn;
     const Request request = issue(step);
-    if (request.evidence(test_) != Request::Evidence::none) last_requests_[step.which] = request;
+    if (request.evidence(test_) == Request::Evidence::none) return;
+    last_requests_[step.which] = request;
+    if (const std::optional<NodeId> client = request.client())
+      requests_by_client_[{step.which, *client}] = request;
   }
 
   Request issue(const Step& step) {
     const Activity before = activity_of(cluster_);
+    std::optional<NodeId>& last_to_act = cluster_.probe().last_to_act;
+    last_to_act.reset();
     call(test_.operations[step.which], step);
-    return {step, before, activity_of(cluster_)};
+    Request request{step, before, activity_of(cluster_)};
+    if (!last_to_act) last_to_act = before.probe.last_to_act;
+    return request;
+  }
+
+  // Repeats an operation with its choices, but a new unique value.
+  Request reissue(Step step) {
+    step.serial = ++last_serial_;
+    Request request = issue(step);
+    after_step();
+    return request;
   }
 
   // Half of the waits end right after an event, where a fault does the most harm.
-  void wait(Generator& rng) {
-    const Time until = cluster_.now() + random_wait(rng, test_.options.pace);
+  void wait(std::uint8_t halvings, Generator& rng) {
+    const Time until = cluster_.now() + (random_wait(rng, test_.options.pace) >> halvings);
     if (bernoulli(rng, 0.5)) return run_until(until);
     const Time limit = until + 100 * test_.options.pace;
-    for (std::uint32_t left = 1 + uniform_below(rng, 4); left > 0; --left) handle_instant(limit);
+    for (std::uint32_t left = 1 + (uniform_below(rng, 4) >> halvings); left > 0; --left)
+      handle_instant(limit);
   }
 
+  // A strike ends it, so that the next operations meet the cluster at its weakest.
   void idle(Time most, Generator& rng) {
-    run_until(cluster_.now() + microseconds(static_cast<double>(most) * uniform_unit(rng)));
+    const Time until = cluster_.now() + microseconds(static_cast<double>(most) * uniform_unit(rng));
+    const std::uint64_t strikes = ambushes_.strikes();
+    while (handle_instant(until)) {
+      if (ambushes_.strikes() != strikes) return;
+    }
+    run_until(until);
   }
 
   std::optional<Thrown> attempt(const ProtocolTest::NamedAction& action, const Step& step) {
     Draw draw{step.seed, cluster_.servers(), step.serial};
     const std::size_t place = transcript_.text().size();
     const Time start = cluster_.now();
-    std::optional<Thrown> thrown = thrown_by([&] { action.act(cluster_, draw); });
+    const auto act = [&] { action.act(cluster_, draw); };
+    std::optional<Thrown> thrown = thrown_by([&] {
+      if (step.kind == Step::Kind::invalid_call) return act();  // it must leave no trace
+      injector_.interrupt(act);
+    });
     if (transcript_.is_on()) {
       // The choices are known only now, but belong above the messages that the call has sent.
       const std::string choices = draw.text().empty() ? "" : ": " + draw.text();
@@ -182,10 +253,10 @@ class Player {
       wait_until_settled("the cluster settles without repairs");
     }
     if (test_.options.needs_only_majority && plan.repair_seed % 2 == 0) serve_with_majority(plan);
-    if (is_over_ || !repair(plan)) return run_until(cluster_.now() + a_while());
+    if (is_over_ || !repair(plan)) return run_until(cluster_.now() + a_while(test_.options));
     settle();
     // A timer that was still set mustn't undo what settled() reported.
-    run_until(cluster_.now() + a_while());
+    run_until(cluster_.now() + a_while(test_.options));
     settle();
 
     // A cluster that has stopped for good is settled and safe, so only new requests expose it.
@@ -198,6 +269,7 @@ class Player {
       if (is_over_ || !repair(plan)) return;
       settle();
     }
+    serve_under_load(plan);
     // The replicas of some protocols agree only after the test's own repair.
     if (!is_over_ && repair(plan)) settle();
   }
@@ -206,18 +278,81 @@ class Player {
   void serve_with_majority(const Plan& plan) {
     if (is_over_ || !injector_.restart_majority()) return;
     say("* the faults stop, but a minority stays down; fresh requests must succeed");
-    injector_.end_pending_faults();
     injector_.heal();
+    injector_.end_pending_faults();
     end_pauses(plan);
-    run_until(cluster_.now() + a_while());
+    run_until(cluster_.now() + a_while(test_.options));
     for (const Request& request : requests_to_repeat()) {
       injector_.stop_losses();
       if (!repeat(request)) return;
     }
   }
 
-  Time a_while() const {
-    return 100 * test_.options.pace;
+  void serve_under_load(const Plan& plan) {
+    Generator rng{~plan.repair_seed};
+    if (is_over_ || served_.empty() || test_.options.allows_starvation || bernoulli(rng, 0.5))
+      return;
+    const Request tested = random_item(rng, served_);
+    std::vector<Request> earlier;
+    for (const auto& [key, request] : requests_by_client_) {
+      if (!is_exempt(test_.operations[request.step.which].name)) earlier.push_back(request);
+    }
+    Load load{test_, cluster_, tested, std::move(earlier), rng.split()};
+    if (load.is_empty()) return;
+    say("* other clients keep working, and a fresh request must still succeed");
+    const Time head_start =
+        microseconds(static_cast<double>(4 * test_.options.pace) * uniform_unit(rng));
+    repeat_under_load(tested, load, cluster_.now() + head_start);
+  }
+
+  void repeat_under_load(const Request& tested, Load& load, Time first_try) {
+    constexpr std::uint64_t others_to_show = 4;
+    std::vector<Request> tries;
+    std::uint64_t others = 0;
+    std::size_t shown = 0;
+    const Load::Issue issue_other = [&](const Step& step) {
+      if (!tries.empty() && ++others == others_to_show + 1) shown = transcript_.text().size();
+      return reissue(step);
+    };
+    const Time deadline = first_try + test_.options.time_to_settle;
+    for (Time next_try = first_try; !is_over_ && cluster_.now() <= deadline;) {
+      if (cluster_.now() >= next_try) {
+        next_try += a_while(test_.options);
+        const Request request = reissue(tested.step);
+        if (request.evidence(test_) != Request::Evidence::none) tries.push_back(request);
+        // As a fault, or with another client, the operation is no longer the one that has succeeded.
+        const bool has_other_client = request.client() && request.client() != tested.client();
+        if (tries.empty() || request.has_injected_fault() || has_other_client) return;
+      }
+      if (has_any_succeeded(tries)) {
+        ++coverage_.requests_under_load;
+        return;
+      }
+      if (!load.work(issue_other)) return;
+      const Time until = std::min(next_try, load.due());
+      if (!handle_instant(until)) run_until(until);
+    }
+    if (is_over_ || tries.empty()) return;
+    if (shown > 0) endless_ = {shown, transcript_.text().size()};
+    say(phrase({"! \"", test_.operations[tested.step.which].name,
+                "\" hasn't succeeded within the option "
+                "time_to_settle, while others made ",
+                others, " requests. If it needn't, set allows_starvation"}));
+    fail(nobody_starves);
+  }
+
+  bool has_any_succeeded(const std::vector<Request>& tries) const {
+    return std::any_of(tries.begin(), tries.end(), [&](const Request& request) {
+      return request.has_succeeded(test_, cluster_);
+    });
+  }
+
+  std::string short_transcript() const {
+    const std::string_view text = transcript_.text();
+    if (!endless_) return abridged(text);
+    return phrase({abridged(text.substr(0, endless_->first)),
+                   "         ...  the clients go on repeating their requests\n",
+                   text.substr(endless_->second)});
   }
 
   // The nodes catch up at once, or a cluster with overdue timers might be taken to be at rest.
@@ -257,23 +392,18 @@ class Player {
   // Returns false if the operation has injected a fault, which must be repaired before the next.
   bool repeat(const Request& earlier) {
     std::vector<Request> tries;
-    const auto has_succeeded = [&] {
-      return std::any_of(tries.begin(), tries.end(), [&](const Request& request) {
-        return request.has_succeeded(test_, cluster_);
-      });
-    };
+    const auto has_succeeded = [&] { return has_any_succeeded(tries); };
     // A correct client may need a timeout at each server before it finds the leader.
     for (std::size_t left = cluster_.servers() + 2; left > 0 && !is_over_; --left) {
-      Step step = earlier.step;
-      step.serial = ++last_serial_;
-      const Request request = issue(step);
-      after_step();
+      const Request request = reissue(earlier.step);
       if (request.has_injected_fault()) return false;
       if (request.evidence(test_) != Request::Evidence::none) tries.push_back(request);
       if (tries.empty() && !is_stuck(earlier)) return true;  // there is nothing to ask for now
       if (tries.empty()) tries.push_back(earlier);
-      if (wait_until(has_succeeded, left > 1 ? a_while() : test_.options.time_to_settle)) {
-        ++coverage_.by_operation[step.which].fresh_requests;
+      if (wait_until(has_succeeded,
+                     left > 1 ? a_while(test_.options) : test_.options.time_to_settle)) {
+        ++coverage_.by_operation[earlier.step.which].fresh_requests;
+        served_.push_back(tries.front());
         return true;
       }
     }
@@ -338,7 +468,7 @@ class Player {
 
   // Handles the events of the next instant. False if there is none up to `limit`.
   bool handle_instant(Time limit) {
-    const Time next = cluster_.next_event();
+    const Time next = std::min(cluster_.next_event(), ambushes_.due());
     if (is_over_ || next > limit) return false;
     injector_.advance_to(std::max(next, cluster_.now()));
     fingerprint_ ^= static_cast<std::uint64_t>(next);
@@ -347,7 +477,8 @@ class Player {
     mark_history();
     check_for_storm();
     check_event_rate();
-    check(test_.always);
+    check_state();
+    react(Observer::After::instant);
     return true;
   }
 
@@ -397,21 +528,29 @@ class Player {
     for (const auto& [name, holds] : properties) check(name, holds);
   }
 
-  void check(std::string_view name, const ProtocolTest::Property& holds) {
+  // None if the run is over, or the property has thrown.
+  std::optional<Check> evaluate(const ProtocolTest::Property& holds) {
     // A history only grows, so a checker that gave up would spend its whole limit again.
-    if (is_over_ || undecided_.contains(&holds)) return;
-    Check result = true;
-    if (const std::optional<Thrown> thrown = thrown_by([&] { result = holds(cluster_); })) {
-      if (thrown->kind != Thrown::undecided) return end_on(*thrown);
+    if (is_over_ || undecided_.contains(&holds)) return std::nullopt;
+    std::optional<Check> result;
+    const std::optional<Thrown> thrown = thrown_by([&] { result = holds(cluster_); });
+    if (thrown && thrown->kind != Thrown::undecided) {
+      end_on(*thrown);
+    } else if (thrown) {
       // The run goes on, so that one hard property doesn't hide another's violation.
       undecided_.insert(&holds);
       is_undecided_ = true;
-      return;
     }
+    return result;
+  }
+
+  void check(std::string_view name, const ProtocolTest::Property& holds) {
+    const std::optional<Check> result = evaluate(holds);
+    if (!result) return;
     ++coverage_.checks;
-    note_answers(result.has_answers);
-    if (!result.detail.empty()) say("! " + result.detail);
-    if (!result.holds) fail(std::string{name});
+    note_answers(result->has_answers);
+    if (!result->detail.empty()) say("! " + result->detail);
+    if (!result->holds) fail(std::string{name});
   }
 
   void fail(const std::string& property) {
@@ -437,12 +576,19 @@ class Player {
   Transcript& transcript_;
   Coverage& coverage_;
   Injector injector_;
+  Observer observer_;
+  Ambushes ambushes_;
+  std::vector<bool> is_reached_;  // by sometimes()
   std::optional<std::string> broken_;
   bool is_over_ = false;
   bool is_undecided_ = false;
   std::set<const ProtocolTest::Property*> undecided_;
-  std::map<std::size_t, Request> last_requests_;  // by operation
+  std::map<std::size_t, Request> last_requests_;                          // by operation
+  std::map<std::pair<std::size_t, NodeId>, Request> requests_by_client_;  // and by operation
+  std::vector<Request> served_;  // the fresh requests that have succeeded
   std::vector<Step> unreplied_;
+  // The part of the transcript in which the other clients only go on starving a request.
+  std::optional<std::pair<std::size_t, std::size_t>> endless_;
   std::int64_t last_serial_ = 0;
   struct {
     Time start = 0;
@@ -458,17 +604,22 @@ class Player {
 
 Played play(const ProtocolTest& test, const Plan& plan, Transcribe transcribe, Coverage& coverage) {
   coverage.by_operation.resize(test.operations.size());
+  coverage.situations.resize(test.sometimes.size());
   Draw draw{plan.options_seed};
   std::unique_ptr<TestedCluster> cluster;
   const std::optional<Thrown> thrown = thrown_by([&] { cluster = test.make(draw); });
   const std::string options = draw.text().empty() ? "" : "Options: " + draw.text() + "\n";
-  if (thrown) return {"the options are accepted", 0, options + thrown->what + "\n"};
+  if (thrown) {
+    const std::string text = options + thrown->what + "\n";
+    return {.broken = "the options are accepted", .transcript = text, .full_transcript = text};
+  }
 
   Transcript own_transcript;
   Transcript& transcript = cluster->transcript() ? *cluster->transcript() : own_transcript;
   if (transcribe == Transcribe::yes) transcript.start();
   Played played = Player{test, *cluster, transcript, coverage}.play(plan);
   played.transcript.insert(0, options);
+  played.full_transcript.insert(0, options);
   return played;
 }
 

@@ -14,6 +14,7 @@ inline constexpr const char* rejection_changes_nothing = "a rejected call change
 
 inline constexpr const char* calls_dont_throw = "valid calls don't throw";
 inline constexpr const char* requests_succeed = "fresh requests succeed after the faults stop";
+inline constexpr const char* nobody_starves = "a request succeeds while other clients keep working";
 
 struct Played {
   std::optional<std::string> broken;  ///< the first property that didn't hold
@@ -22,6 +23,8 @@ struct Played {
   bool is_undecided = false;  ///< a checker gave up
   /// Operations whose fresh requests got no reply, but which may not be meant to get one.
   std::vector<Step> unreplied{};
+  std::string full_transcript{};
+  std::uint64_t instants = 0;  ///< a measure of what the run cost
 };
 
 enum class Transcribe : std::uint8_t { no, yes };

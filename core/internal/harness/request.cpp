@@ -33,7 +33,12 @@ bool Request::has_succeeded(const ProtocolTest& test, TestedCluster& cluster) co
       }
       return true;
     case Evidence::reply:
-      return cluster.probe().replies > before.probe.replies;
+      for (NodeId node = 0; node < before.probe.counts.size(); ++node) {
+        // If a server acted last, there is no telling which client has asked.
+        if (client() >= cluster.servers() && client() != node) continue;
+        if (cluster.probe().counts[node].replies > before.probe.counts[node].replies) return true;
+      }
+      break;
     case Evidence::none:
       break;
   }

@@ -17,6 +17,11 @@ struct Activity {
 
 Activity activity_of(TestedCluster& cluster);
 
+/// How long a request may take before it is tried again.
+inline Time a_while(const HarnessOptions& options) {
+  return 100 * options.pace;
+}
+
 /// One call of an operation.
 struct Request {
   /// What shows that it has succeeded.
@@ -24,11 +29,13 @@ struct Request {
     none,      ///< it wasn't a request
     property,  ///< the one that the test gave with the operation
     recorder,  ///< each call that it recorded has an answer
-    reply,     ///< a server has sent a message to a client since
+    reply,     ///< a server has sent a message to its client since
   };
 
   Evidence evidence(const ProtocolTest& test) const;
   bool has_succeeded(const ProtocolTest& test, TestedCluster& cluster) const;
+  /// The node that sent a message or set a timer in the call, if it is a ProtocolBase.
+  std::optional<NodeId> client() const { return after.probe.last_to_act; }
   bool has_injected_fault() const { return after.faults != before.faults; }
 
   Step step;

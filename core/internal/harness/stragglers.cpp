@@ -6,49 +6,82 @@
 
 namespace distributed::simulation {
 
-void Stragglers::catch_next(Fault fault, Generator& rng) {
-  constexpr std::uint32_t most_at_once = 12;
-  if (!is_active()) last_seen_ = cluster_.messages_sent().value_or(0);
-  fault_ = fault;
-  to_catch_ = 1 + uniform_below(rng, most_at_once);
-  rng_ = Generator{rng()};
+Stragglers::Stragglers(TestedCluster& cluster, const HarnessOptions& options)
+    : cluster_(cluster), options_(options) {}
+
+void Stragglers::set(const Trap& trap, Generator rng) {
+  trap_ = trap;
+  rng_ = rng;
 }
 
 bool Stragglers::holds(MessageId message) const {
   return std::any_of(held_.begin(), held_.end(),
-                     [message](const Flight& flight) { return flight.id == message; });
+                     [message](const Held& held) { return held.message.id == message; });
 }
 
-void Stragglers::follow(const std::vector<Flight>& flights) {
-  for (const Flight& flight : flights) {
-    if (flight.id <= last_seen_ || flight.copy_of != 0) continue;
-    release_replies_to(flight);
+void Stragglers::follow(const std::vector<Envelope>& sent) {
+  for (const Envelope& message : sent) {
+    if (message.is_lost) continue;
+    // Not at every chance, so that some are several requests or a restart out of date.
+    std::erase_if(held_, [&](const Held& held) {
+      const bool could_be_reply =
+          held.message.to == message.from && held.message.from == message.to;
+      if (!could_be_reply || !can_arrive(held) || !bernoulli(rng_, 0.25)) return false;
+      release(held.message);
+      return true;
+    });
+    const bool is_meant = !trap_.node || trap_.node == message.from || trap_.node == message.to;
     // Holding every message would only stall the cluster, as a partition does.
-    if (to_catch_ > 0 && bernoulli(rng_, 0.5)) hold(flight);
+    if (trap_.messages > 0 && is_meant && bernoulli(rng_, 0.5)) hold(message);
   }
-  last_seen_ = cluster_.messages_sent().value_or(0);
 }
 
-void Stragglers::hold(const Flight& flight) {
-  if (flight.arrives_at == never) return;  // the protocol holds it, and decides when it goes on
-  if (fault_ == Fault::duplicate && !cluster_.duplicate(flight.id, 0)) return;
-  --to_catch_;
-  if (cluster_.delay(flight.id, longest_)) held_.push_back(flight);
+void Stragglers::hold(Envelope message) {
+  if (message.arrives_at == never) return;  // the protocol holds it, and decides when it goes on
+  if (holds(message.id)) return;
+  if (!options_.cuts_client_links && std::max(message.from, message.to) >= cluster_.servers())
+    return;
+  if (trap_.fault == Fault::duplicate) {
+    const std::optional<std::uint64_t> sent = cluster_.messages_sent();
+    if (!cluster_.duplicate(message.id, 0) || cluster_.messages_sent() == sent) return;
+    message.id = cluster_.messages_sent().value_or(0);
+  }
+  --trap_.messages;
+  // A message that nothing releases must still arrive, because an operation may wait for it. Even a
+  // lost one keeps a cluster from settling until then.
+  const Time longest = std::min(500 * options_.pace, options_.time_to_settle / 4);
+  if (!cluster_.delay(message.id, longest)) return;
+  cluster_.outlast_cuts(message.id);
+  held_.push_back({message, trap_.ambushes});
 }
 
-// Not at every chance, so that some are several requests or a restart out of date.
-void Stragglers::release_replies_to(const Flight& request) {
-  std::erase_if(held_, [&](const Flight& flight) {
-    const bool could_be_reply = flight.to == request.from && flight.from == request.to;
-    if (!could_be_reply || !bernoulli(rng_, 0.25)) return false;
-    cluster_.deliver_now(flight.id);
+bool Stragglers::can_arrive(const Held& held) const {
+  const Network& nodes = *cluster_.nodes();
+  return held.ambushes_left == 0 && nodes.up(held.message.to) &&
+         nodes.connected(held.message.from, held.message.to);
+}
+
+void Stragglers::release(const Envelope& message) {
+  cluster_.deliver_after(message.id, std::max<Time>(0, message.arrives_at - cluster_.now()));
+}
+
+void Stragglers::release_for(NodeId victim, Generator rng) {
+  for (Held& held : held_) {
+    if (held.ambushes_left > 0) --held.ambushes_left;
+  }
+  const double share_for_victim = bernoulli(rng, 0.5) ? 1 : 0.5;
+  const double share_for_others = bernoulli(rng, 0.25) ? 0.5 : 0;
+  std::erase_if(held_, [&](const Held& held) {
+    const double share = held.message.to == victim ? share_for_victim : share_for_others;
+    if (!can_arrive(held) || !bernoulli(rng, share)) return false;
+    release(held.message);
     return true;
   });
 }
 
 void Stragglers::release_all() {
-  to_catch_ = 0;
-  for (const Flight& flight : held_) cluster_.deliver_now(flight.id);
+  trap_ = {};
+  for (const Held& held : held_) release(held.message);
   held_.clear();
 }
 

@@ -1,7 +1,10 @@
 #pragma once
 // Holds messages until they can do the most harm. A random delay rarely lands an old reply just after its
 // receiver has asked again, which is when a protocol that doesn't match replies to requests goes wrong.
+//
+// A held message survives cuts and crashes. It never arrives sooner than it would have.
 
+#include <optional>
 #include <vector>
 
 #include "../../simulation/random_runs.hpp"
@@ -10,28 +13,42 @@ namespace distributed::simulation {
 
 class Stragglers {
  public:
-  /// A message that nothing releases arrives after `longest`, so that an operation can wait for it.
-  Stragglers(TestedCluster& cluster, Time longest) : cluster_(cluster), longest_(longest) {}
+  /// Which of the next messages to hold.
+  struct Trap {
+    /// With Fault::duplicate, the message arrives on time, and a copy is held.
+    Fault fault = Fault::delay;
+    std::uint32_t messages = 0;
+    std::optional<NodeId> node{};  ///< only those from or to this node
+    std::uint32_t ambushes = 0;    ///< how many must pass before they can be released
+  };
 
-  /// Holds some of the next messages. With Fault::duplicate, a copy of each also arrives on time.
-  void catch_next(Fault fault, Generator& rng);
+  Stragglers(TestedCluster& cluster, const HarnessOptions& options);
+
+  /// Replaces the previous trap.
+  void set(const Trap& trap, Generator rng);
   /// Whether follow() has anything to do.
-  bool is_active() const { return to_catch_ > 0 || !held_.empty(); }
+  bool is_active() const { return trap_.messages > 0 || !held_.empty(); }
   bool holds(MessageId message) const;
-  /// Reacts to those of `flights` that have been sent since the last call.
-  void follow(const std::vector<Flight>& flights);
+  /// Reacts to the messages that have been sent since the last call.
+  void follow(const std::vector<Envelope>& sent);
+  /// Counts an ambush, and releases some messages, most of all those that are addressed to `victim`.
+  void release_for(NodeId victim, Generator rng);
   void release_all();
 
  private:
-  void hold(const Flight& flight);
-  void release_replies_to(const Flight& request);
+  struct Held {
+    Envelope message;
+    std::uint32_t ambushes_left;
+  };
+
+  void hold(Envelope message);
+  bool can_arrive(const Held& held) const;
+  void release(const Envelope& message);
 
   TestedCluster& cluster_;
-  Time longest_;
-  std::vector<Flight> held_;
-  Fault fault_ = Fault::delay;
-  std::uint32_t to_catch_ = 0;
-  MessageId last_seen_ = 0;
+  const HarnessOptions& options_;
+  std::vector<Held> held_;
+  Trap trap_;
   Generator rng_{0};
 };
 

@@ -1,0 +1,86 @@
+#include "ambush.hpp"
+
+#include <vector>
+
+#include "../../random/distributions.hpp"
+#include "../lists.hpp"
+
+namespace distributed::simulation {
+namespace {
+
+unsigned draw_cues(Generator& rng) {
+  // A server that has just told others something is the likeliest to be the only one who knows it.
+  constexpr std::pair<Act::Cue, double> chances[] = {{Act::spreads, 0.5},    {Act::forwards, 0.4},
+                                                     {Act::completes, 0.35}, {Act::is_new, 0.2},
+                                                     {Act::syncs, 0.1},      {Act::replies, 0.05}};
+  unsigned cues = 0;
+  while (cues == 0) {
+    for (const auto& [cue, chance] : chances) {
+      if (bernoulli(rng, chance)) cues |= cue;
+    }
+  }
+  return cues;
+}
+
+Ambush::Blow draw_blow(const ProtocolTest& test, Generator& rng) {
+  using enum Ambush::Blow;
+  std::vector<Ambush::Blow> blows{none};
+  const auto offer = [&](Ambush::Blow blow, Fault fault, std::size_t weight) {
+    if (is_enabled(fault, test)) blows.insert(blows.end(), weight, blow);
+  };
+  offer(isolate, Fault::partition, 8);
+  offer(mute, Fault::one_way_cut, 1);
+  offer(deafen, Fault::one_way_cut, 1);
+  offer(crash, Fault::crash, 4);
+  offer(reboot, Fault::crash, 3);
+  offer(reboot_all, Fault::crash, 1);
+  offer(pause, Fault::pause, 2);
+  return random_item(rng, blows);
+}
+
+}  // namespace
+
+// A bug that takes several leaders needs the same thing to go wrong again and again. So the ambushes
+// of a run share a few styles, each of which fixes the cues and the blow, and the odds of the rest.
+Ambush draw_ambush(const ProtocolTest& test, const Step& step) {
+  Generator style{step.which};
+  Generator rng{step.seed};
+  const auto happens = [&](const std::vector<double>& odds) {
+    return bernoulli(rng, random_item(style, odds));
+  };
+  const auto keeps = [&](Ambush::Trim part) { return (step.trim & part) == 0; };
+
+  Ambush ambush;
+  ambush.cues = draw_cues(style);
+  ambush.blow = draw_blow(test, style);
+  ambush.watches_clients = bernoulli(style, 0.15);
+  if (ambush.watches_clients) ambush.cues |= Act::asks;
+  const std::uint32_t skipped = 1 + uniform_below(rng, 4);
+  if (happens({0, 0.2, 0.5})) ambush.acts_to_skip = skipped;
+  ambush.aims_at_receiver = happens({0, 0, 0, 0, 0.3, 1});
+
+  ambush.drops_some =
+      happens({0, 0, 0.3, 0.8}) && is_enabled(Fault::loss, test) && keeps(Ambush::no_drops);
+  ambush.waits_for_delivery = (happens({0, 0, 0.4}) || ambush.drops_some) && keeps(Ambush::no_lag);
+  const std::uint32_t awaited = 1 + uniform_below(rng, 4);
+  if (happens({0, 0, 0.4}) && keeps(Ambush::no_lag)) ambush.acts_to_wait = awaited;
+  const Fault holds_by = bernoulli(rng, 0.5) ? Fault::delay : Fault::duplicate;
+  if (happens({0, 0.5, 1}) && is_enabled(holds_by, test) && keeps(Ambush::no_holding))
+    ambush.holds_by = holds_by;
+
+  if (happens({0.5, 1}) && is_enabled(Fault::power_loss, test)) ambush.crash = Fault::power_loss;
+  ambush.has_companions = happens({0, 0.5, 1}) && keeps(Ambush::no_companions);
+  if (happens({0, 0, 0.5}) && test.options.cuts_client_links)
+    ambush.clients =
+        bernoulli(rng, 0.5) ? Ambush::Clients::with_majority : Ambush::Clients::anywhere;
+  ambush.reboots_bystander =
+      happens({0, 0, 0, 0.5}) && is_enabled(Fault::crash, test) && keeps(Ambush::no_bystander);
+  ambush.repairs_earlier = happens({1, 1, 0.5});
+  const double paces = happens({0, 0.3, 0.8}) ? 40 * uniform_unit(rng) : 60;
+  ambush.duration = microseconds(paces * static_cast<double>(test.options.pace));
+  ambush.blocks_next = happens({0, 0, 0.3});
+  ambush.seed = rng();
+  return ambush;
+}
+
+}  // namespace distributed::simulation
