@@ -105,8 +105,9 @@ class Lease : public ProtocolBase<Lease, Message, Memory, Disk> {
     if (fencing_ == Fencing::on && request.token < disk(store).token) return;
     const bool is_write = request.kind == Kind::write;
     // A read fences off older tokens. A write also uses up its own, so a duplicate is refused.
-    write_disk(store).token = is_write ? request.token + 1 : request.token;
-    if (is_write) write_disk(store).counter = request.value;
+    Disk& state = write_disk(store);  // one write, so that a crash can't keep half of it
+    state.token = is_write ? request.token + 1 : request.token;
+    if (is_write) state.counter = request.value;
     sync(store);
     if (is_write) ++increments;
     const Kind reply = is_write ? Kind::done : Kind::value;

@@ -1,6 +1,7 @@
 #include "partition/redis_slots.hpp"
 
 #include <catch2/catch_test_macros.hpp>
+#include <optional>
 
 #include "partition/logical_shards.hpp"
 #include "some_nodes.hpp"
@@ -60,5 +61,31 @@ TEST_CASE("A new Redis cluster has the blocks of slots that redis-cli creates", 
     for (const Node& node : cluster.nodes())
       last.push_back(cluster.shards().shards_of(node.id).back());
     CHECK(last == expected);
+  }
+}
+
+TEST_CASE("In a new Redis cluster, only the node that changes gains or loses slots", "[partition]") {
+  for (const NodeId size : {3, 10, 100, 150, 200, 500}) {
+    const RedisCluster before{redis_slots, testing::some_nodes(size)};
+    const auto count_moves = [&](const RedisCluster& after, std::optional<NodeId> changed) {
+      std::size_t needless = 0;
+      for (std::size_t slot = 0; slot < redis_slots; ++slot) {
+        const NodeId was = before.shards().owner(slot);
+        const NodeId is = after.shards().owner(slot);
+        needless += is != was && is != changed && was != changed;
+      }
+      return needless;
+    };
+    CAPTURE(size);
+    const NodeId first = before.nodes()[0].id;
+    std::vector<RedisCluster> after(4, before);
+    after[0].join({.id = 9999, .name = "new"});
+    after[1].reweight(first, before.nodes()[0].weight);
+    after[2].reweight(first, 2);
+    after[3].leave(first);
+    CHECK(count_moves(after[0], 9999) == 0);
+    CHECK(count_moves(after[1], std::nullopt) == 0);
+    CHECK(count_moves(after[2], first) == 0);
+    CHECK(count_moves(after[3], first) == 0);
   }
 }

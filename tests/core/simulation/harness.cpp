@@ -4,11 +4,9 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
-#include <sstream>
 
 #include "history/models.hpp"
 #include "history/recorder.hpp"
-#include "internal/harness/abridge.hpp"
 #include "seeds.hpp"
 #include "simulation/cluster.hpp"
 #include "simulation/protocol_base.hpp"
@@ -130,10 +128,12 @@ TEST_CASE("A failure shows the options, operations, faults, messages, timers and
                                                Fault::one_way_cut, Fault::delay, Fault::duplicate,
                                                Fault::pause}};
   Harness<Mirror> lossy = harness_for(Bug::counts_duplicates, only_losses);
-  const std::string text = lossy.search(500).failure.value().text();
+  const Failure failure = lossy.search(500).failure.value();
+  const std::string text = failure.text();
+  CHECK_THAT(failure.full_transcript, ContainsSubstring(" is lost ("));
   for (const char* part : {"Options: latency ", "> write: value ",
                            "node 0 sends m1 to node 1: value ", "node 1 receives m1 from node 0",
-                           " is lost (", "node 0's timer fires (token 7)", "State: copy "}) {
+                           " (lost)", "node 0's timer fires (token 7)", "State: copy "}) {
     CHECK_THAT(text, ContainsSubstring(part));
   }
   CHECK(text.find("> write") < text.find("sends m1"));
@@ -291,41 +291,35 @@ TEST_CASE("A protocol's member with the wrong signature is detected") {
   STATIC_CHECK(!misdeclares_describe<Reader, Update>);
 }
 
-TEST_CASE("A long transcript keeps its operations and faults, and counts what it leaves out") {
-  const std::vector<std::string> important{"> write: value 1", "* node 1 restarts",
-                                           "= [1] call: read()", "! two lines\n    of findings",
-                                           "the cluster has settled"};
-  Transcript transcript;
-  transcript.start();
-  Flight flight;
-  flight.loss = Loss::dropped;
-  const auto add_traffic = [&] {
-    for (int line = 0; line < 500; ++line) {
-      transcript.add_message(seconds(2000.5), Happening::sent, flight, "it is delayed ");
-    }
-  };
-  for (const std::string& line : important) {
-    add_traffic();
-    transcript.add(seconds(2000.5), line);
-  }
-  for (const Happening fault : {Happening::lost, Happening::delayed, Happening::duplicated}) {
-    transcript.add_message(seconds(2000.5), fault, flight, "disturbed");
-  }
-  add_traffic();
+TEST_CASE("A search that never reaches a situation isn't a pass") {
+  Harness<Reader> harness = reader_harness();
+  check_linearizable(harness);
+  harness.sometimes("a server is down", [](Reader& reader) { return !reader.up(0); });
+  const SearchResult reached = harness.search(50);
+  const std::uint64_t seeds = reached.coverage.situations.at(0).seeds;
+  CHECK(reached.passed());
+  CHECK((seeds > 1 && seeds < 50));
+  CHECK_THAT(reached.text(), ContainsSubstring(phrase({"\"a server is down\" in ", seeds, " seeds"})));
 
-  const std::string text = abridged(transcript.text());
-  CHECK(text.size() < 18'000);
-  for (const std::string& line : important) CHECK_THAT(text, ContainsSubstring(line));
-  std::size_t traffic = 0;
-  std::size_t disturbed = 0;
-  std::istringstream lines{text};
-  for (std::string line; std::getline(lines, line);) {
-    if (line.ends_with(" left out")) traffic += std::stoul(line.substr(line.find("...") + 3));
-    if (line.find(" sends ") != line.npos) ++traffic;
-    if (line.ends_with("disturbed")) ++disturbed;
+  harness.sometimes("the client is down", [](Reader& reader) { return !reader.up(2); });
+  const SearchResult missed = harness.search(50);
+  CHECK(missed.failure.value().kind == Failure::Kind::never_reached);
+  CHECK_THAT(missed.text(), ContainsSubstring("no seed reached the situation \"the client is down\""));
+  CHECK_FALSE(harness.search(1).passed());
+  CHECK_FALSE(harness.run(1));
+}
+
+TEST_CASE("Shrinking halves a wait for as long as the run still fails") {
+  Harness<Reader> harness = reader_harness();
+  harness.may_fail("read", "it isn't needed here");
+  harness.operation("look", [](Reader& reader, Draw&) {
+    if (reader.now() >= milliseconds(1)) throw std::runtime_error("too late");
+  });
+  check_linearizable(harness);
+  for (const std::uint64_t first_seed : {1, 101, 201}) {
+    CHECK_THAT(harness.search(100, first_seed).failure.value().transcript,
+               Catch::Matchers::Matches(R"([\s\S]* 1(\.\d+)? ms  > look[\s\S]*)"));
   }
-  CHECK(traffic == 6 * 500);
-  CHECK(disturbed == 3);
 }
 
 struct Storm : ProtocolBase<Storm, Update> {
@@ -344,7 +338,7 @@ TEST_CASE("The harness reports messages that multiply") {
                           {.steps = 0, .most_in_flight = 500}};
     const Failure failure = harness.run(1).value();
     CHECK(failure.property == "there is no message storm");
-    CHECK_THAT(failure.text(), ContainsSubstring("lines about messages and timers left out"));
+    CHECK_THAT(failure.text(), ContainsSubstring("more lines like those above"));
   }
 }
 
@@ -426,7 +420,7 @@ TEST_CASE("Short and long runs are mixed from the first seeds on, unless the opt
     int long_runs = 0;
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
       harness.run(seed);
-      long_runs += std::exchange(longest, 0) > 60;
+      long_runs += std::exchange(longest, 0) > 150;
     }
     return long_runs;
   };

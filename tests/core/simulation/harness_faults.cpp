@@ -87,10 +87,11 @@ struct Ledger : ProtocolBase<Ledger, Deposit, LedgerMemory, LedgerDisk> {
     const Deposit reply{Deposit::Kind::reply, request.id};
     const bool in_memory = slip == Slip::deduplicates_in_memory;
     if (request.id <= (in_memory ? memory(0).last_id : disk(0).last_id)) return send(0, 1, reply);
-    write_disk(0).values.insert(request.value);
+    LedgerDisk& stored = write_disk(0);
+    stored.values.insert(request.value);
     if (slip == Slip::syncs_in_two_steps) sync(0);
     memory(0).last_id = request.id;
-    write_disk(0).last_id = request.id;
+    stored.last_id = request.id;
     if (slip == Slip::replies_before_sync) send(0, 1, reply);
     if (slip == Slip::syncs_later) {
       set_timer(0, milliseconds(5), 0);
@@ -135,15 +136,16 @@ TEST_CASE("A pass counts the pauses and crashes that took effect, and says why o
   CHECK(result.passed());
   CHECK(result.coverage.count(Fault::pause) > 0);
   CHECK(result.coverage.count(Fault::client_crash) > 0);
-  for (const char* gap : {"crashes before a sync, which found no unsynced write to lose",
-                          "clock drifts, for lack of a max_drift in the option clocks"}) {
-    CHECK_THAT(result.text(), ContainsSubstring(gap));
-  }
+  CHECK_THAT(result.text(),
+             ContainsSubstring("clock drifts, for lack of a max_drift in the option clocks"));
 
   Harness idle{[](Draw&) { return Ledger{Slip::none}; }};
   idle.operation("nothing", [](Ledger&, Draw&) {});
   idle.always("anything", [](Ledger&) { return true; });
-  CHECK(idle.search(50).coverage.count(Fault::pause) == 0);
+  const SearchResult quiet = idle.search(50);
+  CHECK(quiet.coverage.count(Fault::pause) == 0);
+  CHECK_THAT(quiet.text(),
+             ContainsSubstring("crashes before a sync, which found no unsynced write to lose"));
 }
 
 TEST_CASE("The options leave out crashes before a sync, and clients' crashes") {

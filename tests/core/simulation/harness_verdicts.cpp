@@ -113,12 +113,14 @@ struct Poll : ProtocolBase<Poll, Packet> {
     replied.clear();
     ++round;
     asked_at = now();
-    for (NodeId server = 0; server < 3; ++server) send(3, server, {Packet::Kind::read, round});
+    for (NodeId server = 0; server < 3; ++server) send(3, server, {Packet::Kind::read, round, now()});
   }
   void receive(NodeId from, NodeId to, const Packet& packet) {
-    if (to != 3) return send(to, from, {Packet::Kind::reply, packet.call});
+    if (to != 3) return send(to, from, {Packet::Kind::reply, packet.call, packet.value});
     if (packet.call == round) replied.insert(from);
-    has_reply_on_cue = has_reply_on_cue || (packet.call + 2 <= round && now() == asked_at);
+    // It must be late, or it might be a punctual reply to the request before last.
+    const bool is_late = now() > packet.value + milliseconds(6);
+    has_reply_on_cue = has_reply_on_cue || (packet.call + 2 <= round && now() == asked_at && is_late);
   }
 
   std::size_t needed;
@@ -289,7 +291,7 @@ TEST_CASE("The options keep out every crash, and every fault of a client's messa
   const SearchResult result = harness.search(100);
   CHECK(result.passed());
   for (const char* part :
-       {"crashes, power losses, crashes before a sync, which the options leave out",
+       {"crashes, power losses, crashes before a sync, torn writes, which the options leave out",
         "partitions, one-way cuts, losses, delays, duplicates, which were never drawn",
         "faults on the clients' links", "client crashes, for lack of"}) {
     CHECK_THAT(result.text(), ContainsSubstring(part));
