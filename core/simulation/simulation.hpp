@@ -187,10 +187,6 @@ class Simulation {
     ++handled_;
     Event event = queue_.pop();
     Flight& flight = event.flight;
-    if (std::exchange(event.outlasts_cuts, false) && !flight.lost() &&
-        !network_.connected(flight.from, flight.to)) {
-      lose(event, Loss::cut);
-    }
     if (network_.paused(flight.to) && network_.up(flight.to) && !flight.lost()) {
       if (event.is_on_link()) event.epoch = network_.crashes(flight.to);
       event.has_piled_up = true;
@@ -328,8 +324,8 @@ class Simulation {
     if (!event->flight.lost()) note(What::delayed, *event);
   }
 
-  /// Lets the message survive cuts of its link, as if it waited in a router. It is still lost if the
-  /// link is cut when it arrives.
+  /// Lets the message arrive even if its link is cut from now on, as if it waited in a router that is
+  /// already past the cut.
   Disturbance outlast_cuts(MessageId message) {
     const auto [event, found] = find(message);
     if (event) event->outlasts_cuts = true;

@@ -69,15 +69,18 @@ Ambush draw_ambush(const ProtocolTest& test, const Step& step) {
     ambush.holds_by = holds_by;
 
   if (happens({0.5, 1}) && is_enabled(Fault::power_loss, test)) ambush.crash = Fault::power_loss;
-  ambush.has_companions = happens({0, 0.5, 1}) && keeps(Ambush::no_companions);
-  if (happens({0, 0, 0.5}) && test.options.cuts_client_links)
-    ambush.clients =
-        bernoulli(rng, 0.5) ? Ambush::Clients::with_majority : Ambush::Clients::anywhere;
+  ambush.has_companions = happens({0, 0.5, 1, 1}) && keeps(Ambush::no_companions);
+  using enum Ambush::Clients;
+  const auto clients = random_item<Ambush::Clients>(rng, {with_majority, with_victim, with_victim, anywhere});
+  if (happens({0, 0.3, 0.7}) && test.options.cuts_client_links) ambush.clients = clients;
   ambush.reboots_bystander =
       happens({0, 0, 0, 0.5}) && is_enabled(Fault::crash, test) && keeps(Ambush::no_bystander);
   ambush.repairs_earlier = happens({1, 1, 0.5});
-  const double paces = happens({0, 0.3, 0.8}) ? 40 * uniform_unit(rng) : 60;
-  ambush.duration = microseconds(paces * static_cast<double>(test.options.pace));
+  const Time soon = random_time(rng, 40 * test.options.pace);
+  ambush.duration = happens({0, 0.3, 0.8}) ? soon : 60 * test.options.pace;
+  const Time head_start = random_time(rng, 6 * test.options.pace);
+  if (happens({0, 0.5, 1}) && is_enabled(Fault::pause, test) && keeps(Ambush::no_favorite))
+    ambush.favors_after = head_start;
   ambush.blocks_next = happens({0, 0, 0.3});
   ambush.seed = rng();
   return ambush;

@@ -21,14 +21,16 @@ struct Ambush {
     pause
   };
   /// Where the clients are while a server is isolated.
-  enum class Clients : std::uint8_t { reach_all, with_majority, anywhere };
+  enum class Clients : std::uint8_t { reach_all, with_majority, with_victim, anywhere };
   /// The bits of Step::trim. Each leaves out a part of the ambush.
   enum Trim : std::uint8_t {
     no_holding = 1,
     no_bystander = 2,
     no_drops = 4,
     no_companions = 8,
-    no_lag = 16
+    no_lag = 16,
+ no_favorite = 32,
+ last_trim = no_favorite
   };
 
   unsigned cues = Act::any;
@@ -46,6 +48,9 @@ struct Ambush {
   bool has_companions = false;  ///< on the victim's side, which stays a minority
   Clients clients = Clients::reach_all;
   bool reboots_bystander = false;
+  /// How long after the strike the other servers pause, so that an earlier victim is the first to time
+  /// out. By chance alone, the same server would seldom lead again.
+  std::optional<Time> favors_after;
   bool repairs_earlier = true;  ///< whether the earlier victims come back as it strikes
   Time duration = 0;            ///< after which they all come back anyway
   bool blocks_next = false;     ///< whether the next ambush has to wait for that

@@ -8,7 +8,7 @@
 namespace distributed::simulation {
 
 Ambushes::Ambushes(TestedCluster& cluster, const ProtocolTest& test, Injector& injector)
-    : cluster_(cluster), test_(test), injector_(injector) {}
+    : cluster_(cluster), test_(test), injector_(injector), head_start_(cluster, injector, test.options.pace) {}
 
 void Ambushes::add(const Step& step) {
   if (chain_.empty()) watches_from_ = cluster_.now();
@@ -16,17 +16,19 @@ void Ambushes::add(const Step& step) {
 }
 
 Time Ambushes::due() const {
-  return std::min(repairs_at_, sprung_ ? sprung_->strikes_at : never);
+  return std::min({repairs_at_, sprung_ ? sprung_->strikes_at : never, head_start_.due()});
 }
 
 void Ambushes::end() {
   chain_.clear();
+  head_start_.end();
   sprung_.reset();
   repairs_at_ = never;
 }
 
 bool Ambushes::react(const Observer& observer) {
   const Time now = cluster_.now();
+  head_start_.follow(observer);
   if (sprung_) {
     std::uint32_t& acts_to_wait = chain_.front().acts_to_wait;
     for (const Act& act : observer.acts()) {
@@ -37,7 +39,7 @@ bool Ambushes::react(const Observer& observer) {
       strike(sprung_->victim);
       return true;
     }
-  } else if (is_watching() && now >= watches_from_) {
+  } else if (!chain_.empty() && now >= watches_from_) {
     for (const Act& act : observer.acts()) {
       if (!is_cue(act)) continue;
       spring(act, observer);
@@ -108,13 +110,30 @@ void Ambushes::strike(NodeId victim) {
       2 * (stopped_.size() + cut_off_.size() + 1) >= cluster_.servers();
   if (lasts && (ambush.repairs_earlier || (is_majority_at_stake && bernoulli(rng, 0.5))))
     repair_victims(repair_rng_);
+  if (lasts) head_start_.end();
   deal_blow(ambush, victim, rng);
   if (ambush.reboots_bystander) {
     const NodeId bystander = uniform_below(rng, static_cast<std::uint32_t>(cluster_.servers()));
     if (bystander != victim) injector_.reboot(bystander, Fault::crash, rng);
   }
-  if (lasts) repairs_at_ = cluster_.now() + ambush.duration;
   watches_from_ = cluster_.now() + (ambush.blocks_next ? ambush.duration : 0);
+  if (!lasts) return;
+  repairs_at_ = cluster_.now() + ambush.duration;
+  if (victim >= cluster_.servers()) return;
+  if (ambush.favors_after) favor_earlier_victim(*ambush.favors_after, rng);
+  victims_.push_back(victim);
+}
+
+void Ambushes::favor_earlier_victim(Time after, Generator& rng) {
+  std::vector<NodeId> rivals = indexes_where(cluster_.servers(), [this](NodeId server) {
+    return !contains(cut_off_, server) && !contains(stopped_, server);
+  });
+  std::vector<NodeId> earlier = victims_;
+  std::erase_if(earlier, [&](NodeId server) { return !contains(rivals, server); });
+  if (earlier.empty()) return;
+  const NodeId favorite = bernoulli(rng, 0.75) ? earlier.back() : random_item(rng, earlier);
+  std::erase(rivals, favorite);
+  head_start_.give(favorite, std::move(rivals), after);
 }
 
 void Ambushes::deal_blow(const Ambush& ambush, NodeId victim, Generator& rng) {
@@ -144,7 +163,7 @@ void Ambushes::deal_blow(const Ambush& ambush, NodeId victim, Generator& rng) {
         injector_.reboot(server, ambush.crash, rng);
       break;
     case Blow::pause:
-      injector_.stop(victim, Fault::pause, rng);
+      injector_.pause(victim);
       stopped_.push_back(victim);
       break;
   }
@@ -162,8 +181,8 @@ void Ambushes::isolate(const Ambush& ambush, NodeId victim, Generator& rng) {
   const std::size_t nodes = splits_clients ? cluster_.nodes()->size() : servers;
   std::vector<std::vector<NodeId>> groups(2);
   for (NodeId node = 0; node < nodes; ++node) {
-    const bool strays =
-        node >= servers && ambush.clients == Ambush::Clients::anywhere && bernoulli(rng, 0.5);
+    const bool strays = node >= servers && (ambush.clients == Ambush::Clients::with_victim ||
+        (ambush.clients == Ambush::Clients::anywhere && bernoulli(rng, 0.5)));
     groups[contains(cut_off_, node) || strays ? 0 : 1].push_back(node);
   }
   injector_.split(groups);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "ambush.hpp"
+#include "head_start.hpp"
 #include "injector.hpp"
 
 namespace distributed::simulation {
@@ -22,7 +23,7 @@ class Ambushes {
   /// Adds one to the end of the chain.
   void add(const Step& step);
   /// Whether react() needs to know the nodes' acts.
-  bool is_watching() const { return !chain_.empty(); }
+  bool is_watching() const { return !chain_.empty() || head_start_.due() != never; }
   /// When react() has something to do even without an act; `never` if it has nothing.
   Time due() const;
   /// Call this after each instant and step. Returns whether it has injected or repaired a fault.
@@ -43,6 +44,7 @@ class Ambushes {
   void strike(NodeId victim);
   void deal_blow(const Ambush& ambush, NodeId victim, Generator& rng);
   void isolate(const Ambush& ambush, NodeId victim, Generator& rng);
+  void favor_earlier_victim(Time after, Generator& rng);
   void repair_victims(Generator& rng);
 
   TestedCluster& cluster_;
@@ -50,6 +52,8 @@ class Ambushes {
   Injector& injector_;
   std::deque<Ambush> chain_;
   std::optional<Sprung> sprung_;
+  HeadStart head_start_;
+  std::vector<NodeId> victims_;  // the servers that lasting blows have hit, in order
   std::vector<NodeId> stopped_;  // the victims that are down or paused
   std::vector<NodeId> cut_off_;  // the victim whose links are cut, and its companions
   Time repairs_at_ = never;

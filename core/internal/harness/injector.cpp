@@ -115,7 +115,8 @@ Injector::Effect Injector::attempt(Fault fault, Generator& rng) {
     case Fault::duplicate:
       return disturb_any_message(fault, rng);
     case Fault::pause:
-      return pause(pick_node(cluster_.nodes()->size(), rng));
+      pause(pick_node(cluster_.nodes()->size(), rng));
+      return Effect::not_yet;  // it counts when the node resumes
     case Fault::crash_before_sync:
       return crash_before_sync(rng);
     case Fault::client_crash:
@@ -285,13 +286,12 @@ Injector::Effect Injector::crash_client(NodeId client, Generator& rng) {
   return cluster_.nodes()->crashes(client) != crashes ? Effect::done : Effect::no_target;
 }
 
-Injector::Effect Injector::pause(NodeId node) {
+void Injector::pause(NodeId node) {
   const Network& nodes = *cluster_.nodes();
-  if (!nodes.up(node) || nodes.paused(node)) return Effect::no_target;
+  if (!nodes.up(node) || nodes.paused(node)) return;
   say(phrase({"* node ", node, " pauses"}));
   cluster_.pause(node);
   sent_before_pause_[node] = cluster_.messages_sent().value_or(0);
-  return Effect::not_yet;
 }
 
 void Injector::resume(NodeId node, Backlog order) {
@@ -343,9 +343,14 @@ Injector::Effect Injector::drift_clocks(Generator& rng) {
   if (cluster_.now() > 0) return Effect::ignored;
   const Network& nodes = *cluster_.nodes();
   const double bound = options_.clocks.value_or(ClockBounds{}).max_drift;
+  // A lease is at its worst if its holder's clock is at one bound, and all others are at the other.
+  const bool has_outsider = bernoulli(rng, 0.5);
+  const NodeId outsider = uniform_below(rng, static_cast<std::uint32_t>(nodes.size()));
+  const double outsiders_drift = bernoulli(rng, 0.75) ? -bound : bound;
   bool drifts = false;
   for (NodeId node = 0; node < nodes.size(); ++node) {
-    const double drift = bound * (2 * share_of_bound(rng) - 1);
+    double drift = bound * (2 * share_of_bound(rng) - 1);
+    if (has_outsider) drift = node == outsider ? outsiders_drift : -outsiders_drift;
     cluster_.set_clock(node, {nodes.clock(node).offset, drift});
     say(phrase({"* node ", node, "'s clock runs ", number_text(100 * std::abs(drift), 6),
                 drift < 0 ? "% slow" : "% fast"}));
@@ -372,11 +377,8 @@ void Injector::restart_one(Generator& rng) {
 }
 
 void Injector::stop(NodeId node, Fault fault, Generator& rng) {
-  if (fault == Fault::pause) {
-    pause(node);  // it counts when the node resumes
-  } else if (cluster_.can_crash() && cluster_.up(node).value_or(true)) {
+  if (cluster_.can_crash() && cluster_.up(node).value_or(true))
     count(fault, crash_server(node, fault, rng));
-  }
 }
 
 void Injector::revive(NodeId node, Generator& rng) {

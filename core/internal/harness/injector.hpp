@@ -35,10 +35,12 @@ class Injector {
 
   // Faults with a given target. They are counted too, and do nothing if the target is out of reach.
 
-  /// Pauses a node, or crashes a server or cuts its power.
+  /// Crashes a server, or cuts its power.
   void stop(NodeId node, Fault fault, Generator& rng);
   /// Restarts or resumes the node, if it is down or paused.
   void revive(NodeId node, Generator& rng);
+  void pause(NodeId node);
+  void resume(NodeId node, Backlog order);
   /// Crashes a server or a client, and restarts it.
   void reboot(NodeId node, Fault fault, Generator& rng);
   /// The groups must have all nodes up to some number.
@@ -78,8 +80,6 @@ class Injector {
   Effect crash_any_client(Generator& rng);
   Effect crash_client(NodeId client, Generator& rng);
   void restart(NodeId node, Generator& rng);
-  Effect pause(NodeId node);
-  void resume(NodeId node, Backlog order);
   std::vector<NodeId> paused_nodes() const;
   Effect offset_clocks(Generator& rng);
   Effect drift_clocks(Generator& rng);

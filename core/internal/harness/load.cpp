@@ -30,7 +30,7 @@ Load::Load(const ProtocolTest& test, TestedCluster& cluster, const Request& test
 
 // It is random, or two clients that retry at the same interval could stay in step by bad luck.
 Time Load::think_time() {
-  return 1 + microseconds(static_cast<double>(test_.options.pace) * uniform_unit(rng_));
+  return 1 + random_time(rng_, test_.options.pace);
 }
 
 bool Load::work(const Issue& issue) {

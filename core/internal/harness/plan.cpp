@@ -91,6 +91,10 @@ std::vector<Step> draw_ambush_run(const ProtocolTest& test, std::vector<Step> mi
 
 }  // namespace
 
+Time random_time(Generator& rng, Time most) {
+  return microseconds(static_cast<double>(most) * uniform_unit(rng));
+}
+
 bool is_left_out(Fault fault, const HarnessOptions& options) {
   // These are crashes too, so they would break a protocol that doesn't tolerate crashes.
   const bool is_crash =
@@ -136,7 +140,7 @@ Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
     plan.steps.push_back({Step::Kind::fault, static_cast<std::size_t>(fault), rng()});
   }
   // Long runs start at once, so that a search of any size finds the bugs that need one.
-  const bool has_ambushes = test.traits.is_cluster && bernoulli(rng, 0.5);
+  const bool has_ambushes = test.traits.is_cluster && bernoulli(rng, 2.0 / 3);
   const std::uint32_t usual_steps = has_ambushes ? 150 : 60;
   const std::uint32_t most_steps = test.options.steps.value_or(seed % 8 == 0 ? 300 : usual_steps);
   const std::uint32_t count = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);

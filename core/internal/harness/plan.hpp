@@ -24,6 +24,9 @@ const char* missing_for(Fault fault, const ProtocolTest& test);
 
 bool is_enabled(Fault fault, const ProtocolTest& test);
 
+/// A duration from 0 to `most`.
+Time random_time(Generator& rng, Time most);
+
 struct Step {
   enum class Kind : std::uint8_t {
     wait,

@@ -196,7 +196,7 @@ class Player {
 
   // A strike ends it, so that the next operations meet the cluster at its weakest.
   void idle(Time most, Generator& rng) {
-    const Time until = cluster_.now() + microseconds(static_cast<double>(most) * uniform_unit(rng));
+    const Time until = cluster_.now() + random_time(rng, most);
     const std::uint64_t strikes = ambushes_.strikes();
     while (handle_instant(until)) {
       if (ambushes_.strikes() != strikes) return;
@@ -301,7 +301,7 @@ class Player {
     if (load.is_empty()) return;
     say("* other clients keep working, and a fresh request must still succeed");
     const Time head_start =
-        microseconds(static_cast<double>(4 * test_.options.pace) * uniform_unit(rng));
+        random_time(rng, 4 * test_.options.pace);
     repeat_under_load(tested, load, cluster_.now() + head_start);
   }
 

@@ -21,18 +21,19 @@ bool Stragglers::holds(MessageId message) const {
 
 void Stragglers::follow(const std::vector<Envelope>& sent) {
   for (const Envelope& message : sent) {
-    if (message.is_lost) continue;
     // Not at every chance, so that some are several requests or a restart out of date.
     std::erase_if(held_, [&](const Held& held) {
       const bool could_be_reply =
           held.message.to == message.from && held.message.from == message.to;
-      if (!could_be_reply || !can_arrive(held) || !bernoulli(rng_, 0.25)) return false;
+      // A node that is cut off keeps asking, which would use up all that is held for it.
+      const double chance = message.is_lost ? 0.05 : 0.25;
+      if (!could_be_reply || !can_arrive(held) || !bernoulli(rng_, chance)) return false;
       release(held.message);
       return true;
     });
     const bool is_meant = !trap_.node || trap_.node == message.from || trap_.node == message.to;
     // Holding every message would only stall the cluster, as a partition does.
-    if (trap_.messages > 0 && is_meant && bernoulli(rng_, 0.5)) hold(message);
+    if (trap_.messages > 0 && is_meant && !message.is_lost && bernoulli(rng_, 0.5)) hold(message);
   }
 }
 
@@ -56,9 +57,7 @@ void Stragglers::hold(Envelope message) {
 }
 
 bool Stragglers::can_arrive(const Held& held) const {
-  const Network& nodes = *cluster_.nodes();
-  return held.ambushes_left == 0 && nodes.up(held.message.to) &&
-         nodes.connected(held.message.from, held.message.to);
+  return held.ambushes_left == 0 && cluster_.nodes()->up(held.message.to);
 }
 
 void Stragglers::release(const Envelope& message) {

@@ -143,7 +143,7 @@ TEST_CASE("Each fault does all that its description says, and nothing else") {
       {{Fault::clock_offset}, {clocks_apart}},
       {{Fault::clock_drift}, {clocks_apart, timer_off}},
       {{Fault::crash, Fault::torn_write}, {server_crash, lost, unsynced_write_survives}},
-      {{Fault::delay, Fault::partition}, {late, overtaken, cut, lost, outlasts_cut}},
+      {{Fault::delay, Fault::partition}, {late, overtaken, cut, lost, outlasts_cut, over_cut_link}},
       {{Fault::delay, Fault::crash}, {late, overtaken, server_crash, lost, outlasts_crash}},
   }));
   HarnessOptions options{.steps = 60, .clocks = ClockBounds{seconds(1), 0.1}};
@@ -173,17 +173,15 @@ TEST_CASE("Each fault does all that its description says, and nothing else") {
   CHECK(seen == effects);
 }
 
-TEST_CASE("A message that outlasts cuts is lost only if its link is cut when it arrives") {
-  for (const bool heals : {true, false}) {
-    Witness nodes;
-    nodes.ping(0, 1);
-    CHECK(nodes.outlast_cuts(1) == Disturbance::done);
-    nodes.network().cut(0, 1);
-    nodes.advance_to(Witness::latency / 2);
-    if (heals) nodes.network().heal();
-    nodes.advance_to(Witness::latency);
-    CHECK(nodes.received[{0, 1}].size() == (heals ? 1 : 0));
-  }
+TEST_CASE("A cut loses a message in flight, unless that outlasts cuts") {
+  Witness nodes;
+  nodes.ping(0, 1);
+  nodes.ping(0, 1);
+  CHECK(nodes.outlast_cuts(2) == Disturbance::done);
+  nodes.network().cut(0, 1);
+  CHECK(nodes.outlast_cuts(1) == Disturbance::lost);
+  nodes.advance_to(Witness::latency);
+  CHECK(nodes.received[{0, 1}] == std::set{2});
 }
 
 }  // namespace harness_ambushes_test
