@@ -18,7 +18,7 @@
 //      subset of the operations and kinds of fault.
 //   2. It takes random steps: an operation, a fault, a repair or a wait. Every always() property is
 //      checked after each step, and after each instant at which the cluster handles an event. In
-//      half of the runs of a Cluster, the faults come from a chain of ambushes instead (see below).
+//      two of three runs of a Cluster, the faults come from a chain of ambushes instead (see below).
 //   3. The faults stop, and all links and nodes are repaired. The cluster must become settled().
 //      Then agrees() and every at_rest() property must hold, and still hold a while later.
 //   4. Each operation that was a request in step 2 is repeated with its last choices, and must
@@ -30,8 +30,9 @@
 // An ambush waits for a node to do something, such as to forward a request, answer a client, sync,
 // or send a kind of message that it hasn't sent lately. It then crashes, pauses or cuts off that
 // node, usually repairs the previous victim, and lets the next ambush begin. It may also hold the
-// victim's messages, and deliver them several ambushes later. So one leader after another fails
-// within a round trip of what it has just done. An ambush sees only who sends which `kind` to whom.
+// victim's messages, and deliver them several ambushes later, or pause the other servers until an
+// earlier victim has timed out. So one leader after another fails within a round trip of what it has
+// just done, and some lead twice. An ambush uses only the faults that the options allow.
 //
 // An operation is a request if you say how to tell its success. It also is one if it adds a call to
 // the protocol's Recorder `history`, and then the call needs an answer. Failing both, it is one if

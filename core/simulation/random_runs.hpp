@@ -23,7 +23,9 @@ enum class Fault : std::uint8_t {
   partition,    ///< the nodes are split into two or three groups
   one_way_cut,  ///< a link fails in one direction
   loss,         ///< a message is dropped, or a link starts to lose some of its messages
-  delay,      ///< a message arrives late, even after a cut has healed or its sender has lost power
+  /// A message arrives late, so that others overtake it. Its link may have been cut meanwhile, or its
+  /// sender may have lost power.
+  delay,
   duplicate,  ///< a message arrives on time, and a copy arrives with it or at any later time
   pause,      ///< a server or a client stops for a while, and then handles what piled up
   /// A server crashes with unsynced writes, or inside a sync(). So does a client, if clients crash.
