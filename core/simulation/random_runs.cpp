@@ -97,7 +97,8 @@ bool trim_steps(std::vector<Step>& steps, const Fails& fails) {
       for (const unsigned more : {8U, 4U, 2U, 1U})
         try_trim(step, std::min(step.trim + more, most_halvings));
     } else if (step.kind == Step::Kind::ambush) {
-      for (unsigned part = 1; part <= Ambush::last_trim; part *= 2) try_trim(step, step.trim | part);
+      for (unsigned part = 1; part <= Ambush::last_trim; part *= 2)
+        try_trim(step, step.trim | part);
     }
   }
   return has_changed;

@@ -53,7 +53,7 @@ struct Memory {
   enum class Role { follower, candidate, leader };
   Role role = Role::follower;
   std::set<NodeId> votes;
-  std::size_t next[servers] = {};   // how much of the leader's log each server probably has
+  std::size_t next[servers] = {};  // how much of the leader's log each server probably has
   std::size_t committed = 0;
   std::int64_t pending = 0;  // at a client, the value that it is writing
 };
@@ -114,7 +114,8 @@ class Raft : public ProtocolBase<Raft, Message, Memory, Disk> {
     memory(node).votes = {node};
     const std::size_t last = disk(node).log.size();
     for (NodeId peer = 0; peer < servers; ++peer) {
-      if (peer != node) send(node, peer, {Kind::request_vote, disk(node).term, last, term_at(node, last)});
+      if (peer != node)
+        send(node, peer, {Kind::request_vote, disk(node).term, last, term_at(node, last)});
     }
   }
 
@@ -199,7 +200,8 @@ class Raft : public ProtocolBase<Raft, Message, Memory, Disk> {
       if (peer == leader) continue;
       const std::size_t index = memory(leader).next[peer];
       const auto rest = state.log.begin() + static_cast<std::ptrdiff_t>(index);
-      send(leader, peer, {Kind::append, state.term, index, term_at(leader, index), {rest, state.log.end()}});
+      send(leader, peer,
+           {Kind::append, state.term, index, term_at(leader, index), {rest, state.log.end()}});
     }
     reset_timer(leader, milliseconds(50));
   }
@@ -232,7 +234,8 @@ class Raft : public ProtocolBase<Raft, Message, Memory, Disk> {
       const LogEntry& entry = disk(leader).log[state.committed];
       if (state.committed == committed.size()) committed.push_back(entry);
       if (entry != committed[state.committed])
-        violation = phrase({"node ", leader, " commits another entry at index ", state.committed + 1});
+        violation =
+            phrase({"node ", leader, " commits another entry at index ", state.committed + 1});
       if (entry.term == disk(leader).term)
         send(leader, entry.client, {.kind = Kind::done, .value = entry.value});
     }

@@ -18,9 +18,11 @@ inline Harness<Raft> raft_harness(Commits commits) {
         [=](Raft& raft, Draw& draw) { raft.write(client, draw.unique()); },
         [=](const Raft& raft) { return raft.memory(client).pending == 0; });
   }
-  harness.always("a committed entry never changes", [](const Raft& raft) { return raft.violation; });
-  harness.sometimes("there are four leaders, and a commit",
-                    [](const Raft& raft) { return raft.elections >= 4 && !raft.committed.empty(); });
+  harness.always("a committed entry never changes",
+                 [](const Raft& raft) { return raft.violation; });
+  harness.sometimes("there are four leaders, and a commit", [](const Raft& raft) {
+    return raft.elections >= 4 && !raft.committed.empty();
+  });
   return harness;
 }
 

@@ -71,7 +71,8 @@ Ambush draw_ambush(const ProtocolTest& test, const Step& step) {
   if (happens({0.5, 1}) && is_enabled(Fault::power_loss, test)) ambush.crash = Fault::power_loss;
   ambush.has_companions = happens({0, 0.5, 1, 1}) && keeps(Ambush::no_companions);
   using enum Ambush::Clients;
-  const auto clients = random_item<Ambush::Clients>(rng, {with_majority, with_victim, with_victim, anywhere});
+  const auto clients =
+      random_item<Ambush::Clients>(rng, {with_majority, with_victim, with_victim, anywhere});
   if (happens({0, 0.3, 0.7}) && test.options.cuts_client_links) ambush.clients = clients;
   ambush.reboots_bystander =
       happens({0, 0, 0, 0.5}) && is_enabled(Fault::crash, test) && keeps(Ambush::no_bystander);

@@ -29,8 +29,8 @@ struct Ambush {
     no_drops = 4,
     no_companions = 8,
     no_lag = 16,
- no_favorite = 32,
- last_trim = no_favorite
+    no_favorite = 32,
+    last_trim = no_favorite
   };
 
   unsigned cues = Act::any;

@@ -8,7 +8,10 @@
 namespace distributed::simulation {
 
 Ambushes::Ambushes(TestedCluster& cluster, const ProtocolTest& test, Injector& injector)
-    : cluster_(cluster), test_(test), injector_(injector), head_start_(cluster, injector, test.options.pace) {}
+    : cluster_(cluster),
+      test_(test),
+      injector_(injector),
+      head_start_(cluster, injector, test.options.pace) {}
 
 void Ambushes::add(const Step& step) {
   if (chain_.empty()) watches_from_ = cluster_.now();
@@ -88,9 +91,10 @@ void Ambushes::spring(const Act& act, const Observer& observer) {
   stragglers.release_for(sprung.victim, release_rng);
   if (!ambush.holds_by) return;
   stragglers.set({.fault = *ambush.holds_by,
-                  .messages = 1 + uniform_below(trap_rng, 6),
+                  .messages = 1 + uniform_below(trap_rng, 10),
                   .node = sprung.victim,
-                  .ambushes = uniform_below(trap_rng, 3)},
+                  .is_inbound = bernoulli(trap_rng, 0.7),
+                  .ambushes = uniform_below(trap_rng, 4)},
                  trap_rng.split());
   stragglers.follow(sent);
 }
@@ -181,8 +185,9 @@ void Ambushes::isolate(const Ambush& ambush, NodeId victim, Generator& rng) {
   const std::size_t nodes = splits_clients ? cluster_.nodes()->size() : servers;
   std::vector<std::vector<NodeId>> groups(2);
   for (NodeId node = 0; node < nodes; ++node) {
-    const bool strays = node >= servers && (ambush.clients == Ambush::Clients::with_victim ||
-        (ambush.clients == Ambush::Clients::anywhere && bernoulli(rng, 0.5)));
+    const bool strays =
+        node >= servers && (ambush.clients == Ambush::Clients::with_victim ||
+                            (ambush.clients == Ambush::Clients::anywhere && bernoulli(rng, 0.5)));
     groups[contains(cut_off_, node) || strays ? 0 : 1].push_back(node);
   }
   injector_.split(groups);

@@ -66,6 +66,7 @@ class Player {
         if (!is_over_) take(step);
       }
       ambushes_.end();
+      run_until(cluster_.now());  // the nodes that have just resumed catch up
       if (!is_over_) come_to_rest(plan);
     });
     // After an exception, the cluster may be in no condition to describe itself.
@@ -300,8 +301,7 @@ class Player {
     Load load{test_, cluster_, tested, std::move(earlier), rng.split()};
     if (load.is_empty()) return;
     say("* other clients keep working, and a fresh request must still succeed");
-    const Time head_start =
-        random_time(rng, 4 * test_.options.pace);
+    const Time head_start = random_time(rng, 4 * test_.options.pace);
     repeat_under_load(tested, load, cluster_.now() + head_start);
   }
 

@@ -31,7 +31,8 @@ void Stragglers::follow(const std::vector<Envelope>& sent) {
       release(held.message);
       return true;
     });
-    const bool is_meant = !trap_.node || trap_.node == message.from || trap_.node == message.to;
+    const bool is_meant = !trap_.node || trap_.node == message.to ||
+                          (trap_.node == message.from && !trap_.is_inbound);
     // Holding every message would only stall the cluster, as a partition does.
     if (trap_.messages > 0 && is_meant && !message.is_lost && bernoulli(rng_, 0.5)) hold(message);
   }

@@ -19,6 +19,7 @@ class Stragglers {
     Fault fault = Fault::delay;
     std::uint32_t messages = 0;
     std::optional<NodeId> node{};  ///< only those from or to this node
+    bool is_inbound = false;       ///< only those to it
     std::uint32_t ambushes = 0;    ///< how many must pass before they can be released
   };
 

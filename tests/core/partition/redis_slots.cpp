@@ -64,7 +64,8 @@ TEST_CASE("A new Redis cluster has the blocks of slots that redis-cli creates", 
   }
 }
 
-TEST_CASE("In a new Redis cluster, only the node that changes gains or loses slots", "[partition]") {
+TEST_CASE("In a new Redis cluster, only the node that changes gains or loses slots",
+          "[partition]") {
   for (const NodeId size : {3, 10, 100, 150, 200, 500}) {
     const RedisCluster before{redis_slots, testing::some_nodes(size)};
     const auto count_moves = [&](const RedisCluster& after, std::optional<NodeId> changed) {

@@ -54,8 +54,9 @@ TEST_CASE("An abridged transcript has one line for each handler") {
 }
 
 TEST_CASE("An abridged transcript folds only repeats, and counts them") {
-  const std::vector<std::string> marks{"> write: value 1", "* node 1 restarts", "= [1] call: read()",
-                                       "! two lines\n    of findings", "the cluster has settled"};
+  const std::vector<std::string> marks{"> write: value 1", "* node 1 restarts",
+                                       "= [1] call: read()", "! two lines\n    of findings",
+                                       "the cluster has settled"};
   Script script;
   for (const std::string& mark : marks) {
     script.beats(500);
@@ -81,7 +82,8 @@ TEST_CASE("An abridged transcript folds only repeats, and counts them") {
   std::size_t handlers = 0;
   for (std::size_t start = 0; start < text.size(); start = text.find('\n', start) + 1) {
     const std::string line = text.substr(start, text.find('\n', start) - start);
-    if (line.ends_with("like those above")) handlers += std::stoul(line.substr(line.find("...") + 3));
+    if (line.ends_with("like those above"))
+      handlers += std::stoul(line.substr(line.find("...") + 3));
     if (line.find(" fires ") != line.npos || line.find(" receives ") != line.npos) ++handlers;
   }
   CHECK(handlers == 2 * script.sent);

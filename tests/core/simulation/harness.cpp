@@ -299,12 +299,14 @@ TEST_CASE("A search that never reaches a situation isn't a pass") {
   const std::uint64_t seeds = reached.coverage.situations.at(0).seeds;
   CHECK(reached.passed());
   CHECK((seeds > 1 && seeds < 50));
-  CHECK_THAT(reached.text(), ContainsSubstring(phrase({"\"a server is down\" in ", seeds, " seeds"})));
+  CHECK_THAT(reached.text(),
+             ContainsSubstring(phrase({"\"a server is down\" in ", seeds, " seeds"})));
 
   harness.sometimes("the client is down", [](Reader& reader) { return !reader.up(2); });
   const SearchResult missed = harness.search(50);
   CHECK(missed.failure.value().kind == Failure::Kind::never_reached);
-  CHECK_THAT(missed.text(), ContainsSubstring("no seed reached the situation \"the client is down\""));
+  CHECK_THAT(missed.text(),
+             ContainsSubstring("no seed reached the situation \"the client is down\""));
   CHECK_FALSE(harness.search(1).passed());
   CHECK_FALSE(harness.run(1));
 }

@@ -78,7 +78,8 @@ struct Witness : ProtocolBase<Witness, Ping, node_state::None, Marks> {
     set_timer(from, latency, static_cast<std::uint64_t>(now() + latency));
   }
   void post(NodeId from, NodeId to, Ping::Kind kind) {
-    send(from, to, {kind, ++sent[{from, to}], now(), network().cuts(from, to), network().crashes(from)});
+    send(from, to,
+         {kind, ++sent[{from, to}], now(), network().cuts(from, to), network().crashes(from)});
   }
   void receive(NodeId from, NodeId to, const Ping& ping) {
     std::set<int>& numbers = received[{from, to}];
@@ -88,7 +89,8 @@ struct Witness : ProtocolBase<Witness, Ping, node_state::None, Marks> {
     note(Seen::late, now() > ping.sent_at + latency);
     note(Seen::overtaken, ping.number < *numbers.rbegin());
     note(Seen::outlasts_cut, network().cuts(from, to) != ping.cuts);
-    note(Seen::outlasts_crash, now() > ping.sent_at + latency && network().crashes(from) != ping.crashes);
+    note(Seen::outlasts_crash,
+         now() > ping.sent_at + latency && network().crashes(from) != ping.crashes);
     if (ping.kind == Ping::Kind::pong) return;
     write_disk(to) = {disk(to).begun + 1, disk(to).ended};
     sync(to);
@@ -113,7 +115,8 @@ struct Witness : ProtocolBase<Witness, Ping, node_state::None, Marks> {
   void count_messages() {
     for (const auto& [link, count] : sent) {
       if (std::ssize(received[link]) == count) continue;
-      const bool is_by_sender = network().crashes(link.first) > 0 && network().crashes(link.second) == 0;
+      const bool is_by_sender =
+          network().crashes(link.first) > 0 && network().crashes(link.second) == 0;
       note(is_by_sender ? Seen::lost_by_sender : Seen::lost, true);
     }
   }
@@ -148,7 +151,8 @@ TEST_CASE("Each fault does all that its description says, and nothing else") {
   }));
   HarnessOptions options{.steps = 60, .clocks = ClockBounds{seconds(1), 0.1}};
   for (std::size_t kind = 0; kind < fault_kinds; ++kind) {
-    if (!faults.contains(static_cast<Fault>(kind))) options.without.push_back(static_cast<Fault>(kind));
+    if (!faults.contains(static_cast<Fault>(kind)))
+      options.without.push_back(static_cast<Fault>(kind));
   }
   Harness harness{[](Draw&) { return Witness{}; }, options};
   harness.operation("ping", [](Witness& nodes, Draw& draw) {

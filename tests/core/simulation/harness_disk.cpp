@@ -28,7 +28,9 @@ enum class How { one_write, two_writes, two_syncs, kept_reference, after_many_sy
 // A transfer is a debit and a credit, at the server or at its client, node 1.
 struct Bank : ProtocolBase<Bank, Order, node_state::None, Books> {
   Bank(Where place, How way)
-      : ProtocolBase(1, 1, Latency::constant(milliseconds(5)), Generator{1}), where(place), how(way) {}
+      : ProtocolBase(1, 1, Latency::constant(milliseconds(5)), Generator{1}),
+        where(place),
+        how(way) {}
 
   void order() {
     if (where == Where::handler) send(1, 0, {});
@@ -63,7 +65,8 @@ SearchResult search_bank(Where where, How how, HarnessOptions options = {}) {
   Harness harness{[=](Draw&) { return Bank{where, how}; }, std::move(options)};
   harness.operation("order", [](Bank& bank, Draw&) { bank.order(); });
   harness.always("the books balance", [](const Bank& bank) {
-    return bank.disk(0).debits == bank.disk(0).credits && bank.disk(1).debits == bank.disk(1).credits;
+    return bank.disk(0).debits == bank.disk(0).credits &&
+           bank.disk(1).debits == bank.disk(1).credits;
   });
   return harness.search(how == How::one_write ? 100 : 2000);
 }
@@ -73,12 +76,14 @@ TEST_CASE("A crash tears a transfer that isn't one write, however the program ge
                                Where::client, Where::client_recovery);
   CAPTURE(where);
   CHECK(search_bank(where, How::one_write).passed());
-  for (const How how : {How::two_writes, How::two_syncs, How::kept_reference, How::after_many_syncs}) {
+  for (const How how :
+       {How::two_writes, How::two_syncs, How::kept_reference, How::after_many_syncs}) {
     const SearchResult result = search_bank(where, how);
     INFO(result.text());
     CHECK(result.failure.value().property == "the books balance");
     CHECK_THAT(result.text(), ContainsSubstring(" is about to sync its disk"));
-    if (how == How::two_writes) CHECK_THAT(result.text(), ContainsSubstring("only the first 1 of its 2"));
+    if (how == How::two_writes)
+      CHECK_THAT(result.text(), ContainsSubstring("only the first 1 of its 2"));
   }
 }
 

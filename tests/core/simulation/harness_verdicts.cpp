@@ -113,14 +113,16 @@ struct Poll : ProtocolBase<Poll, Packet> {
     replied.clear();
     ++round;
     asked_at = now();
-    for (NodeId server = 0; server < 3; ++server) send(3, server, {Packet::Kind::read, round, now()});
+    for (NodeId server = 0; server < 3; ++server)
+      send(3, server, {Packet::Kind::read, round, now()});
   }
   void receive(NodeId from, NodeId to, const Packet& packet) {
     if (to != 3) return send(to, from, {Packet::Kind::reply, packet.call, packet.value});
     if (packet.call == round) replied.insert(from);
     // It must be late, or it might be a punctual reply to the request before last.
     const bool is_late = now() > packet.value + milliseconds(6);
-    has_reply_on_cue = has_reply_on_cue || (packet.call + 2 <= round && now() == asked_at && is_late);
+    has_reply_on_cue =
+        has_reply_on_cue || (packet.call + 2 <= round && now() == asked_at && is_late);
   }
 
   std::size_t needed;
