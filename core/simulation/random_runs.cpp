@@ -78,7 +78,7 @@ void shrink_with_new_choices(std::vector<Step>& steps, Generator rng, const Fail
   }
 }
 
-// Halves the waits and leaves out parts of the ambushes. Returns whether any step has changed.
+// Halves the waits and the noise, and leaves out parts of the ambushes. Returns whether any step has changed.
 template <typename Fails>
 bool trim_steps(std::vector<Step>& steps, const Fails& fails) {
   constexpr unsigned most_halvings = 15;
@@ -93,7 +93,8 @@ bool trim_steps(std::vector<Step>& steps, const Fails& fails) {
     }
   };
   for (Step& step : steps) {
-    if (step.kind == Step::Kind::wait || step.kind == Step::Kind::idle) {
+    if (step.kind == Step::Kind::wait || step.kind == Step::Kind::idle ||
+        step.kind == Step::Kind::noise) {
       for (const unsigned more : {8U, 4U, 2U, 1U})
         try_trim(step, std::min(step.trim + more, most_halvings));
     } else if (step.kind == Step::Kind::ambush) {

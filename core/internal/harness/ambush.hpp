@@ -15,9 +15,11 @@ struct Ambush {
     isolate,
     mute,    ///< cuts the links from the victim to the servers
     deafen,  ///< cuts the links from the servers to the victim
+    sever,   ///< cuts the link from the victim to one server
     crash,
-    reboot,      ///< a crash and a restart at once
-    reboot_all,  ///< the same for every server
+    crash_in_sync,  ///< of whichever node syncs soon
+    reboot,         ///< a crash and a restart at once
+    reboot_all,     ///< the same for every server
     pause
   };
   /// Where the clients are while a server is isolated.
@@ -56,6 +58,9 @@ struct Ambush {
   bool blocks_next = false;     ///< whether the next ambush has to wait for that
   std::uint64_t seed = 0;       ///< for the choices that depend on the cluster's state
 };
+
+/// The style in which one server after another is isolated with a minority, just as it takes charge.
+inline constexpr std::size_t succession_style = 0;
 
 /// It uses only the faults that the test enables.
 Ambush draw_ambush(const ProtocolTest& test, const Step& step);

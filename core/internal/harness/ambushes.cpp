@@ -1,6 +1,7 @@
 #include "ambushes.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "../../random/distributions.hpp"
 #include "../lists.hpp"
@@ -44,7 +45,7 @@ bool Ambushes::react(const Observer& observer) {
     }
   } else if (!chain_.empty() && now >= watches_from_) {
     for (const Act& act : observer.acts()) {
-      if (!is_cue(act)) continue;
+      if (!is_cue(act, observer)) continue;
       spring(act, observer);
       break;
     }
@@ -54,14 +55,21 @@ bool Ambushes::react(const Observer& observer) {
   return true;
 }
 
-bool Ambushes::is_cue(const Act& act) {
+bool Ambushes::is_cue(const Act& act, const Observer& observer) {
   Ambush& ambush = chain_.front();
-  if (act.node >= cluster_.servers() && !ambush.watches_clients) return false;
+  unsigned cues = act.cues;
+  if (observer.do_clients_coordinate()) {
+    // A client has the part of a leader then, and a server completes a request when it replies.
+    if ((cues & Act::asks) != 0) cues |= Act::forwards;
+    if ((cues & Act::replies) != 0 && (cues & Act::syncs) != 0) cues |= Act::completes;
+  } else if (act.node >= cluster_.servers() && !ambush.watches_clients) {
+    return false;
+  }
   // What a minority does no longer matters to the others.
   if (contains(cut_off_, act.node)) return false;
   // A cue that this protocol never gives would hold up the whole chain.
   const bool is_overdue = cluster_.now() - watches_from_ > 100 * test_.options.pace;
-  if ((act.cues & (is_overdue ? Act::any : ambush.cues)) == 0) return false;
+  if ((cues & (is_overdue ? Act::any : ambush.cues)) == 0) return false;
   if (ambush.acts_to_skip == 0) return true;
   --ambush.acts_to_skip;
   return false;
@@ -80,7 +88,8 @@ void Ambushes::spring(const Act& act, const Observer& observer) {
   if (ambush.aims_at_receiver && !sent.empty()) sprung.victim = random_item(rng, sent).to;
   const Time longest_wait = cluster_.now() + 3 * test_.options.pace;
   for (const Envelope& message : sent) {
-    if (ambush.drops_some && bernoulli(rng, 0.5) && injector_.drop(message)) continue;
+    if (ambush.drops_some && bernoulli(rng, 0.5) && injector_.disturb(message, Fault::loss))
+      continue;
     if (ambush.waits_for_delivery)
       sprung.strikes_at = std::max(sprung.strikes_at, message.arrives_at);
   }
@@ -94,7 +103,7 @@ void Ambushes::spring(const Act& act, const Observer& observer) {
                   .messages = 1 + uniform_below(trap_rng, 10),
                   .node = sprung.victim,
                   .is_inbound = bernoulli(trap_rng, 0.7),
-                  .ambushes = uniform_below(trap_rng, 4)},
+                  .awaits_ambush = bernoulli(trap_rng, 0.7)},
                  trap_rng.split());
   stragglers.follow(sent);
 }
@@ -109,7 +118,7 @@ void Ambushes::strike(NodeId victim) {
   repair_rng_ = rng.split();
 
   // A blow that is over at once fits between two others, so it mustn't undo the first.
-  const bool lasts = ambush.blow != none && ambush.blow != reboot && ambush.blow != reboot_all;
+  const bool lasts = !contains(std::array{none, reboot, reboot_all, crash_in_sync}, ambush.blow);
   const bool is_majority_at_stake =
       2 * (stopped_.size() + cut_off_.size() + 1) >= cluster_.servers();
   if (lasts && (ambush.repairs_earlier || (is_majority_at_stake && bernoulli(rng, 0.5))))
@@ -154,6 +163,12 @@ void Ambushes::deal_blow(const Ambush& ambush, NodeId victim, Generator& rng) {
                                                               : Injector::Direction::incoming);
       cut_off_.push_back(victim);
       break;
+    case Blow::sever:
+      sever(victim, rng);
+      break;
+    case Blow::crash_in_sync:
+      injector_.inject(Fault::crash_before_sync, rng);
+      break;
     case Blow::crash:
       if (victim >= cluster_.servers()) return injector_.reboot(victim, ambush.crash, rng);
       injector_.stop(victim, ambush.crash, rng);
@@ -193,8 +208,15 @@ void Ambushes::isolate(const Ambush& ambush, NodeId victim, Generator& rng) {
   injector_.split(groups);
 }
 
+void Ambushes::sever(NodeId victim, Generator& rng) {
+  const NodeId peer = uniform_below(rng, static_cast<std::uint32_t>(cluster_.servers()));
+  if (peer == victim) return;
+  injector_.cut_link(victim, peer);
+  is_link_severed_ = true;
+}
+
 void Ambushes::repair_victims(Generator& rng) {
-  if (!cut_off_.empty()) injector_.heal();
+  if (std::exchange(is_link_severed_, false) || !cut_off_.empty()) injector_.heal();
   for (const NodeId node : stopped_) injector_.revive(node, rng);
   cut_off_.clear();
   stopped_.clear();

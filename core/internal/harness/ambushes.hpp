@@ -39,11 +39,12 @@ class Ambushes {
     Time strikes_at;
   };
 
-  bool is_cue(const Act& act);
+  bool is_cue(const Act& act, const Observer& observer);
   void spring(const Act& act, const Observer& observer);
   void strike(NodeId victim);
   void deal_blow(const Ambush& ambush, NodeId victim, Generator& rng);
   void isolate(const Ambush& ambush, NodeId victim, Generator& rng);
+  void sever(NodeId victim, Generator& rng);
   void favor_earlier_victim(Time after, Generator& rng);
   void repair_victims(Generator& rng);
 
@@ -56,6 +57,7 @@ class Ambushes {
   std::vector<NodeId> victims_;  // the servers that lasting blows have hit, in order
   std::vector<NodeId> stopped_;  // the victims that are down or paused
   std::vector<NodeId> cut_off_;  // the victim whose links are cut, and its companions
+  bool is_link_severed_ = false;
   Time repairs_at_ = never;
   Time watches_from_ = 0;
   Generator repair_rng_{0};

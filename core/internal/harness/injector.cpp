@@ -466,22 +466,31 @@ void Injector::cut_one_way(NodeId node, Direction direction) {
   if (network.cuts() > cuts) count(Fault::one_way_cut, Effect::done);
 }
 
+void Injector::cut_link(NodeId from, NodeId to) {
+  if (std::max(from, to) < linked_nodes())
+    count(Fault::one_way_cut, spoil_link(Fault::one_way_cut, from, to));
+}
+
 Injector::Effect Injector::spoil_link(Fault fault, Generator& rng) {
   const std::uint32_t nodes = linked_nodes();
   if (nodes < 2) return Effect::no_target;
   const std::vector<std::uint32_t> ends = sample(rng, nodes, 2);
-  const std::string link = phrase({"* the link from node ", ends[0], " to node ", ends[1]});
+  return spoil_link(fault, ends[0], ends[1]);
+}
+
+Injector::Effect Injector::spoil_link(Fault fault, NodeId from, NodeId to) {
+  const std::string link = phrase({"* the link from node ", from, " to node ", to});
   Network& network = *cluster_.network();
   if (fault == Fault::one_way_cut) {
-    if (!network.connected(ends[0], ends[1])) return Effect::no_target;
+    if (!network.connected(from, to)) return Effect::no_target;
     say(link + " is cut");
-    network.cut_one_way(ends[0], ends[1]);
+    network.cut_one_way(from, to);
   } else {
     // A link that is already worse would get better.
-    if (network.loss(ends[0], ends[1]) >= 0.5) return Effect::no_target;
+    if (network.loss(from, to) >= 0.5) return Effect::no_target;
     say(link + " starts to lose half of its messages");
-    lossy_links_.push_back({ends[0], ends[1], network.loss(ends[0], ends[1])});
-    network.set_loss(ends[0], ends[1], 0.5);
+    lossy_links_.push_back({from, to, network.loss(from, to)});
+    network.set_loss(from, to, 0.5);
   }
   return Effect::done;
 }
@@ -495,11 +504,11 @@ Injector::Effect Injector::disturb_any_message(Fault fault, Generator& rng) {
                          fault == Fault::duplicate && bernoulli(rng, 0.25) ? 0 : later);
 }
 
-bool Injector::drop(const Envelope& message) {
+bool Injector::disturb(const Envelope& message, Fault fault, Time later) {
   for (const Flight& flight : exposed_flights()) {
     if (flight.id != message.id) continue;
-    const Effect effect = disturb_message(flight, Fault::loss, 0);
-    count(Fault::loss, effect);
+    const Effect effect = disturb_message(flight, fault, later);
+    count(fault, effect);
     return effect == Effect::done;
   }
   return false;

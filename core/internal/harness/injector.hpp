@@ -47,7 +47,9 @@ class Injector {
   void split(const std::vector<std::vector<NodeId>>& groups);
   /// Cuts the links between the node and the servers.
   void cut_one_way(NodeId node, Direction direction);
-  bool drop(const Envelope& message);
+  void cut_link(NodeId from, NodeId to);
+  /// Drops, delays or duplicates the message. Returns whether that was done.
+  bool disturb(const Envelope& message, Fault fault, Time later = 0);
 
   /// Cancels a crash that still waits for a sync, and lets the held messages go on.
   void end_pending_faults();
@@ -87,6 +89,7 @@ class Injector {
   Effect partition(Generator& rng);
   Effect partition(const std::vector<std::vector<NodeId>>& groups);
   Effect spoil_link(Fault fault, Generator& rng);
+  Effect spoil_link(Fault fault, NodeId from, NodeId to);
   Effect disturb_any_message(Fault fault, Generator& rng);
   Effect disturb_message(const Flight& flight, Fault fault, Time later);
   bool has_changed(const Flight& flight, Fault fault, std::size_t flights_before) const;

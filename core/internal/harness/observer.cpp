@@ -43,9 +43,11 @@ Act Observer::act_of(NodeId node, After after) {
   const bool heard_client = has_heard(node, servers, UINT32_MAX);
   Act act{.node = node, .has_heard = heard_server || heard_client};
   std::uint64_t kinds = 0;
+  std::size_t to_servers = 0;
   for (const Envelope& message : sent_) {
     if (message.from != node) continue;
     kinds |= std::uint64_t{1} << (message.kind % 64);
+    to_servers += message.to < servers;
     if (has_heard(node, message.to, message.to)) {
       act.cues |= Act::replies;
     } else if (message.to >= servers) {
@@ -56,6 +58,9 @@ Act Observer::act_of(NodeId node, After after) {
       act.cues |= node < servers ? Act::forwards : Act::asks;
     }
   }
+
+  if (node < servers && to_servers > 0) have_servers_talked_ = true;
+  if (node >= servers && to_servers > 1) has_client_broadcast_ = true;
 
   Watched& watched = nodes_[node];
   const std::uint32_t crashes = cluster_.nodes()->crashes(node);

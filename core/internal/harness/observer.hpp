@@ -37,6 +37,8 @@ class Observer {
   /// Finds what has happened since the last call.
   void look(After after);
 
+  /// Whether clients have asked several servers at once, and no server has written to another.
+  bool do_clients_coordinate() const { return has_client_broadcast_ && !have_servers_talked_; }
   const std::vector<Act>& acts() const { return acts_; }
   /// The new messages in the order sent, with the lost ones but without copies.
   const std::vector<Envelope>& sent() const { return sent_; }
@@ -59,6 +61,8 @@ class Observer {
   std::vector<Envelope> sent_;
   std::vector<Act> acts_;
   MessageId last_seen_ = 0;
+  bool has_client_broadcast_ = false;
+  bool have_servers_talked_ = false;
 };
 
 }  // namespace distributed::simulation

@@ -4,6 +4,7 @@
 
 #include "../../random/distributions.hpp"
 #include "../lists.hpp"
+#include "ambush.hpp"
 
 namespace distributed::simulation {
 namespace {
@@ -59,23 +60,13 @@ void add_idle_time(std::vector<Step>& steps, Generator& rng) {
     steps.insert(first, {Step::Kind::idle, 100, rng()});
 }
 
-// The ambushes come first, and wait in a chain. The other steps keep the clients busy meanwhile. Each
-// strike ends the current idle step, so operations follow closely on it.
-std::vector<Step> draw_ambush_run(const ProtocolTest& test, std::vector<Step> mix,
-                                  std::uint32_t count, Generator& rng) {
+// Fills a run up to `count` steps that keep the clients busy, with this share of other steps.
+void add_work(std::vector<Step>& steps, std::uint32_t count, std::vector<Step> mix,
+              double share_of_mix, std::size_t most_paces, Generator& rng) {
   std::vector<Step> operations = mix;
   std::erase_if(operations, [](const Step& step) { return step.kind != Step::Kind::operation; });
   std::erase_if(mix, [](const Step& step) { return step.kind == Step::Kind::invalid_call; });
-  const double share_of_mix = bernoulli(rng, 0.25) ? 0.15 : 0;
-  const double share_of_operations = test.operations.empty() ? 0 : 0.2 + 0.4 * uniform_unit(rng);
-  const auto most_paces = random_item<std::size_t>(rng, {3, 6, 12, 24});
-
-  std::vector<Step> styles(1 + uniform_below(rng, 3), {Step::Kind::ambush});
-  for (Step& style : styles) style.which = static_cast<std::uint32_t>(rng());
-  std::vector<Step> steps;
-  if (bernoulli(rng, 0.5)) steps.push_back({Step::Kind::idle, 40});
-  for (std::uint32_t left = 1 + count / 6; left > 0; --left)
-    steps.push_back(random_item(rng, styles));
+  const double share_of_operations = 0.2 + 0.4 * uniform_unit(rng);
   while (steps.size() < count) {
     if (bernoulli(rng, share_of_mix)) {
       steps.push_back(random_item(rng, mix));
@@ -86,7 +77,41 @@ std::vector<Step> draw_ambush_run(const ProtocolTest& test, std::vector<Step> mi
     }
   }
   steps.resize(count);
+}
+
+// The ambushes come first, and wait in a chain. Each strike ends the current idle step, so operations
+// follow closely on it.
+std::vector<Step> draw_ambush_run(const std::vector<Step>& mix, std::uint32_t count,
+                                  Generator& rng) {
+  std::vector<Step> styles(1 + uniform_below(rng, 3), {Step::Kind::ambush});
+  for (Step& style : styles) style.which = static_cast<std::uint32_t>(rng());
+  if (bernoulli(rng, 0.2)) styles = {{Step::Kind::ambush, succession_style}};
+  std::vector<Step> steps;
+  if (bernoulli(rng, 0.5)) steps.push_back({Step::Kind::idle, 40});
+  if (bernoulli(rng, 0.1)) steps.push_back({Step::Kind::noise});
+  for (std::uint32_t left = 1 + count / 6; left > 0; --left)
+    steps.push_back(random_item(rng, styles));
+  const double share_of_mix = bernoulli(rng, 0.25) ? 0.15 : 0;
+  add_work(steps, count, mix, share_of_mix, random_item<std::size_t>(rng, {3, 6, 12, 24}), rng);
   return steps;
+}
+
+std::vector<Step> draw_noisy_run(const std::vector<Step>& mix, std::uint32_t count,
+                                 Generator& rng) {
+  std::vector<Step> steps;
+  if (bernoulli(rng, 0.5)) steps.push_back({Step::Kind::idle, 40});
+  steps.push_back({Step::Kind::noise});
+  const double share_of_mix = bernoulli(rng, 0.6) ? 0.25 : 0;
+  add_work(steps, count, mix, share_of_mix, random_item<std::size_t>(rng, {1, 2, 4}), rng);
+  return steps;
+}
+
+enum class Run : std::uint8_t { independent_faults, ambushes, noise };
+
+Run draw_kind_of_run(const ProtocolTest& test, Generator& rng) {
+  const double drawn = uniform_unit(rng);
+  if (!test.traits.is_cluster || drawn < 0.25) return Run::independent_faults;
+  return drawn < 0.4 ? Run::noise : Run::ambushes;
 }
 
 }  // namespace
@@ -140,19 +165,20 @@ Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
     plan.steps.push_back({Step::Kind::fault, static_cast<std::size_t>(fault), rng()});
   }
   // Long runs start at once, so that a search of any size finds the bugs that need one.
-  const bool has_ambushes = test.traits.is_cluster && bernoulli(rng, 2.0 / 3);
-  const std::uint32_t usual_steps = has_ambushes ? 150 : 60;
+  const Run run = draw_kind_of_run(test, rng);
+  const std::uint32_t usual_steps = run == Run::independent_faults ? 60 : 150;
   const std::uint32_t most_steps = test.options.steps.value_or(seed % 8 == 0 ? 300 : usual_steps);
   const std::uint32_t count = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
   std::vector<Step> steps;
-  if (has_ambushes) steps = draw_ambush_run(test, mix, count, rng);
+  if (run == Run::ambushes) steps = draw_ambush_run(mix, count, rng);
+  if (run == Run::noise) steps = draw_noisy_run(mix, count, rng);
   while (steps.size() < count) steps.push_back(random_item(rng, mix));
   for (Step& step : steps) {
     step.seed = rng();
     step.serial = ++plan.last_serial;
     plan.steps.push_back(step);
   }
-  if (!has_ambushes) add_idle_time(plan.steps, rng);
+  if (run == Run::independent_faults) add_idle_time(plan.steps, rng);
   return plan;
 }
 

@@ -37,14 +37,15 @@ struct Step {
     restart,
     heal,
     resume,
-    ambush
+    ambush,
+    noise
   };
   Kind kind = Kind::wait;
   /// The index of the operation or call, the Fault, the most paces to idle, or an ambush's style.
   std::size_t which = 0;
   std::uint64_t seed = 0;
   std::int64_t serial = 0;  ///< the step's place in the original plan, from 1
-  /// What the shrinker has taken off: how often to halve a wait, or the bits of Ambush::Trim.
+  /// What the shrinker has taken off: how often to halve a wait or noise, or the bits of Ambush::Trim.
   std::uint8_t trim = 0;
 };
 

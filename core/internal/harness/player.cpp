@@ -14,6 +14,7 @@
 #include "ambushes.hpp"
 #include "injector.hpp"
 #include "load.hpp"
+#include "noise.hpp"
 #include "request.hpp"
 
 namespace distributed::simulation {
@@ -56,6 +57,7 @@ class Player {
         injector_(cluster, transcript, test, coverage),
         observer_(cluster),
         ambushes_(cluster, test, injector_),
+        noise_(test, injector_),
         is_reached_(test.sometimes.size()) {}
 
   Played play(const Plan& plan) {
@@ -66,6 +68,7 @@ class Player {
         if (!is_over_) take(step);
       }
       ambushes_.end();
+      noise_.stop();
       run_until(cluster_.now());  // the nodes that have just resumed catch up
       if (!is_over_) come_to_rest(plan);
     });
@@ -126,6 +129,9 @@ class Player {
         if (!is_observing()) observer_.look(Observer::After::step);
         ambushes_.add(step);
         break;
+      case Step::Kind::noise:
+        noise_.start(step);
+        break;
     }
     after_step();
   }
@@ -146,13 +152,16 @@ class Player {
   }
 
   // Looking at the messages takes time, so it is done only while a fault depends on them.
-  bool is_observing() { return ambushes_.is_watching() || injector_.stragglers().is_active(); }
+  bool is_observing() {
+    return ambushes_.is_watching() || noise_.is_on() || injector_.stragglers().is_active();
+  }
 
   void react(Observer::After after) {
     if (is_over_) return;
     if (is_observing()) {
       observer_.look(after);
       injector_.stragglers().follow(observer_.sent());
+      noise_.follow(observer_.sent());
     }
     // The next ambush may be waiting for what a restart has just sent.
     if (ambushes_.react(observer_)) after_step();
@@ -578,6 +587,7 @@ class Player {
   Injector injector_;
   Observer observer_;
   Ambushes ambushes_;
+  Noise noise_;
   std::vector<bool> is_reached_;  // by sometimes()
   std::optional<std::string> broken_;
   bool is_over_ = false;

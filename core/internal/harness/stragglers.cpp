@@ -27,7 +27,7 @@ void Stragglers::follow(const std::vector<Envelope>& sent) {
           held.message.to == message.from && held.message.from == message.to;
       // A node that is cut off keeps asking, which would use up all that is held for it.
       const double chance = message.is_lost ? 0.05 : 0.25;
-      if (!could_be_reply || !can_arrive(held) || !bernoulli(rng_, chance)) return false;
+      if (!could_be_reply || held.awaits_ambush || !bernoulli(rng_, chance)) return false;
       release(held.message);
       return true;
     });
@@ -54,11 +54,7 @@ void Stragglers::hold(Envelope message) {
   const Time longest = std::min(500 * options_.pace, options_.time_to_settle / 4);
   if (!cluster_.delay(message.id, longest)) return;
   cluster_.outlast_cuts(message.id);
-  held_.push_back({message, trap_.ambushes});
-}
-
-bool Stragglers::can_arrive(const Held& held) const {
-  return held.ambushes_left == 0 && cluster_.nodes()->up(held.message.to);
+  held_.push_back({message, trap_.awaits_ambush});
 }
 
 void Stragglers::release(const Envelope& message) {
@@ -66,14 +62,11 @@ void Stragglers::release(const Envelope& message) {
 }
 
 void Stragglers::release_for(NodeId victim, Generator rng) {
-  for (Held& held : held_) {
-    if (held.ambushes_left > 0) --held.ambushes_left;
-  }
   const double share_for_victim = bernoulli(rng, 0.5) ? 1 : 0.5;
-  const double share_for_others = bernoulli(rng, 0.25) ? 0.5 : 0;
+  const double share_for_others = bernoulli(rng, 0.25) ? 0.3 : 0;
   std::erase_if(held_, [&](const Held& held) {
     const double share = held.message.to == victim ? share_for_victim : share_for_others;
-    if (!can_arrive(held) || !bernoulli(rng, share)) return false;
+    if (!cluster_.nodes()->up(held.message.to) || !bernoulli(rng, share)) return false;
     release(held.message);
     return true;
   });

@@ -20,7 +20,7 @@ class Stragglers {
     std::uint32_t messages = 0;
     std::optional<NodeId> node{};  ///< only those from or to this node
     bool is_inbound = false;       ///< only those to it
-    std::uint32_t ambushes = 0;    ///< how many must pass before they can be released
+    bool awaits_ambush = false;    ///< whether only an ambush releases them, and no request does
   };
 
   Stragglers(TestedCluster& cluster, const HarnessOptions& options);
@@ -32,18 +32,17 @@ class Stragglers {
   bool holds(MessageId message) const;
   /// Reacts to the messages that have been sent since the last call.
   void follow(const std::vector<Envelope>& sent);
-  /// Counts an ambush, and releases some messages, most of all those that are addressed to `victim`.
+  /// Releases some messages at an ambush, most of all those that are addressed to its victim.
   void release_for(NodeId victim, Generator rng);
   void release_all();
 
  private:
   struct Held {
     Envelope message;
-    std::uint32_t ambushes_left;
+    bool awaits_ambush;
   };
 
   void hold(Envelope message);
-  bool can_arrive(const Held& held) const;
   void release(const Envelope& message);
 
   TestedCluster& cluster_;
