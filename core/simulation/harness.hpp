@@ -18,7 +18,8 @@
 //      subset of the operations and kinds of fault.
 //   2. It takes random steps: an operation, a fault, a repair or a wait. Every always() property is
 //      checked after each step, and after each instant at which the cluster handles an event. In
-//      two of three runs of a Cluster, the faults come from a chain of ambushes instead (see below).
+//      most runs of a Cluster, the faults come from a chain of ambushes instead (see below), and in
+//      some, a share of all messages is lost, delayed or duplicated.
 //   3. The faults stop, and all links and nodes are repaired. The cluster must become settled().
 //      Then agrees() and every at_rest() property must hold, and still hold a while later.
 //   4. Each operation that was a request in step 2 is repeated with its last choices, and must
@@ -26,6 +27,7 @@
 //      leader, and no link loses messages. Then the cluster must settle and agree again.
 //   5. In some runs of a ProtocolBase, one request is repeated once more, while the other clients
 //      keep repeating theirs. It must succeed within `time_to_settle`, unless `allows_starvation`.
+//      The harness tells clients apart by the node that an operation sends from.
 //
 // An ambush waits for a node to do something, such as to forward a request, answer a client, sync,
 // or send a kind of message that it hasn't sent lately. It then crashes, pauses or cuts off that
