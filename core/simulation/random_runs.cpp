@@ -57,11 +57,23 @@ bool has_leaked_state(const ProtocolTest& test, std::uint64_t first_seed, std::u
   return false;
 }
 
+// A simple bug is easier to follow without the ambush or the noise that happened to find it.
+void replace_with_plain_faults(const ProtocolTest& test, std::vector<Step>& steps, Generator& rng) {
+  for (Step& step : steps) {
+    if (step.kind != Step::Kind::ambush && step.kind != Step::Kind::noise) continue;
+    const std::size_t which = uniform_below(rng, fault_kinds);
+    const auto fault = static_cast<Fault>(which);
+    if (is_enabled(fault, test) && !is_lasting(fault))
+      step = {Step::Kind::fault, which, rng(), step.serial};
+  }
+}
+
 // A step's target and timing depend on the steps before it, so a shorter run may fail only if its
 // steps make other choices. Deleting alone would keep steps that merely line the others up.
 template <typename Fails>
-void shrink_with_new_choices(std::vector<Step>& steps, Generator rng, const Fails& fails) {
-  constexpr int most_misses = 300;
+void shrink_with_new_choices(const ProtocolTest& test, std::vector<Step>& steps, Generator rng,
+                             const Fails& fails) {
+  constexpr int most_misses = 500;
   for (int misses = 0; misses < most_misses && steps.size() > 1; ++misses) {
     std::vector<Step> shorter = steps;
     for (std::uint32_t left = 1 + uniform_below(rng, 3); left > 0 && shorter.size() > 1; --left)
@@ -71,6 +83,7 @@ void shrink_with_new_choices(std::vector<Step>& steps, Generator rng, const Fail
     for (Step& step : shorter) {
       if (bernoulli(rng, share)) step.seed = rng();
     }
+    if (bernoulli(rng, 0.4)) replace_with_plain_faults(test, shorter, rng);
     if (!fails(shorter)) continue;
     steps = std::move(shorter);
     shrink(steps, fails);
@@ -118,7 +131,7 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
   const Failure flaky{.seed = seed, .property = broken, .kind = Failure::Kind::not_reproducible};
   if (!fails(plan.steps)) return flaky;
   shrink(plan.steps, fails);
-  shrink_with_new_choices(plan.steps, Generator{seed}, fails);
+  shrink_with_new_choices(test, plan.steps, Generator{seed}, fails);
   while (trim_steps(plan.steps, fails)) shrink(plan.steps, fails);
 
   // Only this run calls describe(). If that throws, the transcript says so, and the failure stands.

@@ -99,13 +99,14 @@ void Ambushes::spring(const Act& act, const Observer& observer) {
   Stragglers& stragglers = injector_.stragglers();
   stragglers.release_for(sprung.victim, release_rng);
   if (!ambush.holds_by) return;
-  stragglers.set({.fault = *ambush.holds_by,
-                  .messages = 1 + uniform_below(trap_rng, 10),
-                  .node = sprung.victim,
-                  .is_inbound = bernoulli(trap_rng, 0.7),
-                  .awaits_ambush = bernoulli(trap_rng, 0.7)},
-                 trap_rng.split());
-  stragglers.follow(sent);
+  stragglers.set(
+      {.fault = *ambush.holds_by,
+       .messages = 1 + uniform_below(trap_rng, 16),
+       .node = sprung.victim,
+       .is_inbound = bernoulli(trap_rng, 0.7),
+       .awaits_ambush = bernoulli(trap_rng, observer.do_clients_coordinate() ? 0.3 : 0.85)},
+      trap_rng.split());
+  stragglers.follow(observer);
 }
 
 void Ambushes::strike(NodeId victim) {

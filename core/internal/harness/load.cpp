@@ -28,7 +28,11 @@ Load::Load(const ProtocolTest& test, TestedCluster& cluster, const Request& test
   }
 }
 
-// It is random, or two clients that retry at the same interval could stay in step by bad luck.
+// Both are random, or two clients could stay in step, and one would starve only because of that.
+Time Load::retry_interval() {
+  return a_while(test_.options) + random_time(rng_, a_while(test_.options) / 4);
+}
+
 Time Load::think_time() {
   return 1 + random_time(rng_, test_.options.pace);
 }
@@ -40,7 +44,7 @@ bool Load::work(const Issue& issue) {
       if (client.latest.has_injected_fault() || client.latest.client() == tested_client_)
         return false;
       client.is_waiting = client.latest.evidence(test_) != Request::Evidence::none;
-      client.due = cluster_.now() + (client.is_waiting ? a_while(test_.options) : think_time());
+      client.due = cluster_.now() + (client.is_waiting ? retry_interval() : think_time());
     }
     if (client.is_waiting && client.latest.has_succeeded(test_, cluster_)) {
       client.is_waiting = false;

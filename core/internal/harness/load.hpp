@@ -23,6 +23,8 @@ class Load {
   bool work(const Issue& issue);
   /// When work() has something to do, unless a request succeeds sooner.
   Time due() const;
+  /// How long any client waits before it tries again.
+  Time retry_interval();
 
  private:
   struct Client {

@@ -1,6 +1,7 @@
 #pragma once
-// Drops, delays and duplicates a share of all messages for a while. A quorum protocol's bugs need
-// several messages of one request to go wrong together, which single faults seldom do.
+// Drops, delays and duplicates a share of all messages for a while, and may reboot the nodes that they
+// are sent to. A quorum protocol's bugs need several messages of one request to go wrong together,
+// which single faults seldom do.
 
 #include <vector>
 
@@ -24,6 +25,7 @@ class Noise {
   Injector& injector_;
   std::vector<Fault> faults_;
   double share_ = 0;
+  double share_of_reboots_ = 0;
   Time longest_delay_ = 0;
   std::uint32_t messages_left_ = 0;
   Generator rng_{0};

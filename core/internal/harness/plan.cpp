@@ -9,7 +9,6 @@
 namespace distributed::simulation {
 namespace {
 
-// These hold for a whole run.
 constexpr Fault lasting_faults[] = {Fault::clock_offset, Fault::clock_drift, Fault::torn_write};
 
 // The kinds of step that a run uses, each listed once for every unit of its weight. Leaving kinds
@@ -25,7 +24,7 @@ std::vector<Step> draw_mix(const ProtocolTest& test, Generator& rng) {
     enable({Step::Kind::operation, which}, 0.8, 6);
   }
   for (const Fault fault : all_faults) {
-    if (!is_enabled(fault, test) || std::ranges::count(lasting_faults, fault) > 0) continue;
+    if (!is_enabled(fault, test) || is_lasting(fault)) continue;
     enable({Step::Kind::fault, static_cast<std::size_t>(fault)}, 0.5, 3);
   }
   enable({Step::Kind::restart}, 0.8, 4);
@@ -66,7 +65,10 @@ void add_work(std::vector<Step>& steps, std::uint32_t count, std::vector<Step> m
   std::vector<Step> operations = mix;
   std::erase_if(operations, [](const Step& step) { return step.kind != Step::Kind::operation; });
   std::erase_if(mix, [](const Step& step) { return step.kind == Step::Kind::invalid_call; });
-  const double share_of_operations = 0.2 + 0.4 * uniform_unit(rng);
+  const double share_of_operations = 0.15 + 0.3 * uniform_unit(rng);
+  // A protocol that decides only once has no races unless its first requests come together.
+  for (std::uint32_t left = uniform_below(rng, 5); left > 0 && !operations.empty(); --left)
+    steps.push_back(random_item(rng, operations));
   while (steps.size() < count) {
     if (bernoulli(rng, share_of_mix)) {
       steps.push_back(random_item(rng, mix));
@@ -85,10 +87,11 @@ std::vector<Step> draw_ambush_run(const std::vector<Step>& mix, std::uint32_t co
                                   Generator& rng) {
   std::vector<Step> styles(1 + uniform_below(rng, 3), {Step::Kind::ambush});
   for (Step& style : styles) style.which = static_cast<std::uint32_t>(rng());
-  if (bernoulli(rng, 0.2)) styles = {{Step::Kind::ambush, succession_style}};
+  const bool is_succession = bernoulli(rng, 0.3);
+  if (is_succession) styles = {{Step::Kind::ambush, succession_style}};
   std::vector<Step> steps;
   if (bernoulli(rng, 0.5)) steps.push_back({Step::Kind::idle, 40});
-  if (bernoulli(rng, 0.1)) steps.push_back({Step::Kind::noise});
+  if (!is_succession && bernoulli(rng, 0.2)) steps.push_back({Step::Kind::noise});
   for (std::uint32_t left = 1 + count / 6; left > 0; --left)
     steps.push_back(random_item(rng, styles));
   const double share_of_mix = bernoulli(rng, 0.25) ? 0.15 : 0;
@@ -110,8 +113,8 @@ enum class Run : std::uint8_t { independent_faults, ambushes, noise };
 
 Run draw_kind_of_run(const ProtocolTest& test, Generator& rng) {
   const double drawn = uniform_unit(rng);
-  if (!test.traits.is_cluster || drawn < 0.25) return Run::independent_faults;
-  return drawn < 0.4 ? Run::noise : Run::ambushes;
+  if (!test.traits.is_cluster || drawn < 0.12) return Run::independent_faults;
+  return drawn < 0.34 ? Run::noise : Run::ambushes;
 }
 
 }  // namespace
@@ -155,6 +158,10 @@ bool is_enabled(Fault fault, const ProtocolTest& test) {
   return !is_left_out(fault, test.options) && missing_for(fault, test) == nullptr;
 }
 
+bool is_lasting(Fault fault) {
+  return std::ranges::count(lasting_faults, fault) > 0;
+}
+
 Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
   Generator rng{seed};
   Plan plan{.options_seed = rng(), .repair_seed = rng(), .steps = {}};
@@ -165,9 +172,10 @@ Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
     plan.steps.push_back({Step::Kind::fault, static_cast<std::size_t>(fault), rng()});
   }
   // Long runs start at once, so that a search of any size finds the bugs that need one.
-  const Run run = draw_kind_of_run(test, rng);
-  const std::uint32_t usual_steps = run == Run::independent_faults ? 60 : 150;
-  const std::uint32_t most_steps = test.options.steps.value_or(seed % 8 == 0 ? 300 : usual_steps);
+  const bool is_long = seed % 8 == 0;
+  const Run run = is_long ? Run::independent_faults : draw_kind_of_run(test, rng);
+  const std::uint32_t usual_steps = run == Run::independent_faults ? 60 : 120;
+  const std::uint32_t most_steps = test.options.steps.value_or(is_long ? 300 : usual_steps);
   const std::uint32_t count = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
   std::vector<Step> steps;
   if (run == Run::ambushes) steps = draw_ambush_run(mix, count, rng);

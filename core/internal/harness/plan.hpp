@@ -24,6 +24,9 @@ const char* missing_for(Fault fault, const ProtocolTest& test);
 
 bool is_enabled(Fault fault, const ProtocolTest& test);
 
+/// Whether the fault holds for a whole run, and so must be among its first steps.
+bool is_lasting(Fault fault);
+
 /// A duration from 0 to `most`.
 Time random_time(Generator& rng, Time most);
 

@@ -158,13 +158,15 @@ class Player {
 
   void react(Observer::After after) {
     if (is_over_) return;
+    const bool was_noisy = noise_.is_on();
     if (is_observing()) {
       observer_.look(after);
-      injector_.stragglers().follow(observer_.sent());
+      injector_.stragglers().follow(observer_);
       noise_.follow(observer_.sent());
     }
     // The next ambush may be waiting for what a restart has just sent.
-    if (ambushes_.react(observer_)) after_step();
+    if (ambushes_.react(observer_)) return after_step();
+    if (was_noisy) check_state();  // it may have rebooted a node
   }
 
   void operate(const Step& step) {
@@ -326,7 +328,7 @@ class Player {
     const Time deadline = first_try + test_.options.time_to_settle;
     for (Time next_try = first_try; !is_over_ && cluster_.now() <= deadline;) {
       if (cluster_.now() >= next_try) {
-        next_try += a_while(test_.options);
+        next_try += load.retry_interval();
         const Request request = reissue(tested.step);
         if (request.evidence(test_) != Request::Evidence::none) tries.push_back(request);
         // As a fault, or with another client, the operation is no longer the one that has succeeded.

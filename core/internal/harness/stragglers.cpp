@@ -19,8 +19,8 @@ bool Stragglers::holds(MessageId message) const {
                      [message](const Held& held) { return held.message.id == message; });
 }
 
-void Stragglers::follow(const std::vector<Envelope>& sent) {
-  for (const Envelope& message : sent) {
+void Stragglers::follow(const Observer& observer) {
+  for (const Envelope& message : observer.sent()) {
     // Not at every chance, so that some are several requests or a restart out of date.
     std::erase_if(held_, [&](const Held& held) {
       const bool could_be_reply =
@@ -33,8 +33,13 @@ void Stragglers::follow(const std::vector<Envelope>& sent) {
     });
     const bool is_meant = !trap_.node || trap_.node == message.to ||
                           (trap_.node == message.from && !trap_.is_inbound);
-    // Holding every message would only stall the cluster, as a partition does.
-    if (trap_.messages > 0 && is_meant && !message.is_lost && bernoulli(rng_, 0.5)) hold(message);
+    if (trap_.messages == 0 || !is_meant || message.is_lost) continue;
+    // Holding every message would only stall the cluster, as a partition does. One that follows a
+    // sync is likely to be a vote or an acknowledgment, and not just a heartbeat.
+    const bool follows_sync = std::ranges::any_of(observer.acts(), [&](const Act& act) {
+      return act.node == message.from && (act.cues & Act::syncs) != 0;
+    });
+    if (bernoulli(rng_, follows_sync ? 0.8 : 0.35)) hold(message);
   }
 }
 

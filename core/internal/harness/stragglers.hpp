@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "../../simulation/random_runs.hpp"
+#include "observer.hpp"
 
 namespace distributed::simulation {
 
@@ -30,8 +30,8 @@ class Stragglers {
   /// Whether follow() has anything to do.
   bool is_active() const { return trap_.messages > 0 || !held_.empty(); }
   bool holds(MessageId message) const;
-  /// Reacts to the messages that have been sent since the last call.
-  void follow(const std::vector<Envelope>& sent);
+  /// Reacts to the messages that have just been sent.
+  void follow(const Observer& observer);
   /// Releases some messages at an ambush, most of all those that are addressed to its victim.
   void release_for(NodeId victim, Generator rng);
   void release_all();

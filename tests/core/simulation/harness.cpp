@@ -422,7 +422,7 @@ TEST_CASE("Short and long runs are mixed from the first seeds on, unless the opt
     int long_runs = 0;
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
       harness.run(seed);
-      long_runs += std::exchange(longest, 0) > 150;
+      long_runs += std::exchange(longest, 0) > 120;
     }
     return long_runs;
   };

@@ -279,7 +279,9 @@ TEST_CASE("The harness finds each way in which a lease misjudges time") {
       {Timing::forgets_the_lease, "* node 0 restarts"},
   }));
   // A delayed message could stand in for a pause.
-  const HarnessOptions options{.without = {Fault::delay, Fault::duplicate}, .clocks = loose_clocks};
+  HarnessOptions options{.without = {Fault::delay, Fault::duplicate}, .clocks = loose_clocks};
+  // So could a long drift for an offset.
+  if (bug == Timing::trusts_the_grantors_clock) options.without.push_back(Fault::clock_drift);
   check_finds(leases_harness(bug, options), cause, 12);
 }
 
