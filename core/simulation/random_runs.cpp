@@ -57,23 +57,27 @@ bool has_leaked_state(const ProtocolTest& test, std::uint64_t first_seed, std::u
   return false;
 }
 
-// A simple bug is easier to follow without the ambush or the noise that happened to find it.
-void replace_with_plain_faults(const ProtocolTest& test, std::vector<Step>& steps, Generator& rng) {
-  for (Step& step : steps) {
-    if (step.kind != Step::Kind::ambush && step.kind != Step::Kind::noise) continue;
-    const std::size_t which = uniform_below(rng, fault_kinds);
-    const auto fault = static_cast<Fault>(which);
-    if (is_enabled(fault, test) && !is_lasting(fault))
-      step = {Step::Kind::fault, which, rng(), step.serial};
+// A simple bug that a long or noisy run has happened to find usually shows in a plain run too, which
+// shrinks much further.
+template <typename Fails>
+void try_plain_runs(const ProtocolTest& test, std::vector<Step>& steps, Generator rng,
+                    const Fails& fails) {
+  constexpr int most_tries = 200;
+  int failures_left = 8;
+  for (int tries = 0; tries < most_tries && failures_left > 0 && steps.size() > 2; ++tries) {
+    std::vector<Step> plain = plan_plain_run(test, rng()).steps;
+    if (!fails(plain)) continue;
+    --failures_left;
+    shrink(plain, fails);
+    if (plain.size() <= steps.size()) steps = std::move(plain);
   }
 }
 
 // A step's target and timing depend on the steps before it, so a shorter run may fail only if its
 // steps make other choices. Deleting alone would keep steps that merely line the others up.
 template <typename Fails>
-void shrink_with_new_choices(const ProtocolTest& test, std::vector<Step>& steps, Generator rng,
-                             const Fails& fails) {
-  constexpr int most_misses = 500;
+void shrink_with_new_choices(std::vector<Step>& steps, Generator rng, const Fails& fails) {
+  constexpr int most_misses = 300;
   for (int misses = 0; misses < most_misses && steps.size() > 1; ++misses) {
     std::vector<Step> shorter = steps;
     for (std::uint32_t left = 1 + uniform_below(rng, 3); left > 0 && shorter.size() > 1; --left)
@@ -83,7 +87,6 @@ void shrink_with_new_choices(const ProtocolTest& test, std::vector<Step>& steps,
     for (Step& step : shorter) {
       if (bernoulli(rng, share)) step.seed = rng();
     }
-    if (bernoulli(rng, 0.4)) replace_with_plain_faults(test, shorter, rng);
     if (!fails(shorter)) continue;
     steps = std::move(shorter);
     shrink(steps, fails);
@@ -122,7 +125,10 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
   Plan plan = plan_run(test, seed);
   const auto replay = [&](const std::vector<Step>& steps, Transcribe transcribe) {
     Coverage ignored;
-    return judge(test, {plan.options_seed, plan.repair_seed, steps, plan.last_serial}, transcribe,
+    // The steps may be another plan's, and the fresh requests' values must follow theirs too.
+    std::int64_t last_serial = plan.last_serial;
+    for (const Step& step : steps) last_serial = std::max(last_serial, step.serial);
+    return judge(test, {plan.options_seed, plan.repair_seed, steps, last_serial}, transcribe,
                  ignored);
   };
   const auto fails = [&](const std::vector<Step>& steps) {
@@ -131,7 +137,8 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
   const Failure flaky{.seed = seed, .property = broken, .kind = Failure::Kind::not_reproducible};
   if (!fails(plan.steps)) return flaky;
   shrink(plan.steps, fails);
-  shrink_with_new_choices(test, plan.steps, Generator{seed}, fails);
+  try_plain_runs(test, plan.steps, Generator{~seed}, fails);
+  shrink_with_new_choices(plan.steps, Generator{seed}, fails);
   while (trim_steps(plan.steps, fails)) shrink(plan.steps, fails);
 
   // Only this run calls describe(). If that throws, the transcript says so, and the failure stands.

@@ -47,8 +47,10 @@ Ambush::Blow draw_blow(const ProtocolTest& test, Generator& rng) {
 Ambush draw_ambush(const ProtocolTest& test, const Step& step) {
   Generator style{step.which};
   Generator rng{step.seed};
-  // So many choices must be right for a server to lead twice that this style isn't left to chance.
-  const bool is_succession = step.which == succession_style && is_enabled(Fault::partition, test);
+  // So many choices must be right for a server to lead twice that these styles aren't left to chance.
+  const bool is_by_crashes = step.which == succession_by_crashes && is_enabled(Fault::crash, test);
+  const bool is_succession =
+      is_by_crashes || (step.which == succession_by_cuts && is_enabled(Fault::partition, test));
   const auto happens = [&](const std::vector<double>& odds, double in_succession) {
     const double in_style = random_item(style, odds);
     return bernoulli(rng, is_succession ? in_succession : in_style);
@@ -62,7 +64,7 @@ Ambush draw_ambush(const ProtocolTest& test, const Step& step) {
   if (is_succession) {
     ambush.cues =
         bernoulli(rng, 0.7) ? Act::spreads : Act::spreads | Act::forwards | Act::completes;
-    ambush.blow = Ambush::Blow::isolate;
+    ambush.blow = is_by_crashes ? Ambush::Blow::crash : Ambush::Blow::isolate;
     ambush.watches_clients = false;
   }
   if (ambush.watches_clients) ambush.cues |= Act::asks;
@@ -75,26 +77,27 @@ Ambush draw_ambush(const ProtocolTest& test, const Step& step) {
   ambush.waits_for_delivery =
       (happens({0, 0, 0.4}, 0) || ambush.drops_some) && keeps(Ambush::no_lag);
   const std::uint32_t awaited = 1 + uniform_below(rng, 4);
-  if (happens({0, 0, 0.4}, 0.15) && keeps(Ambush::no_lag)) ambush.acts_to_wait = awaited;
+  if (happens({0, 0, 0.4}, 0.2) && keeps(Ambush::no_lag)) ambush.acts_to_wait = awaited;
   const Fault holds_by = bernoulli(rng, 0.5) ? Fault::delay : Fault::duplicate;
   if (happens({0, 0.5, 1}, 0.8) && is_enabled(holds_by, test) && keeps(Ambush::no_holding))
     ambush.holds_by = holds_by;
 
-  if (happens({0.5, 1}, 0) && is_enabled(Fault::power_loss, test)) ambush.crash = Fault::power_loss;
+  if (happens({0.5, 1}, 0.8) && is_enabled(Fault::power_loss, test))
+    ambush.crash = Fault::power_loss;
   ambush.has_companions = happens({0, 0.5, 1, 1}, 0.9) && keeps(Ambush::no_companions);
   using enum Ambush::Clients;
   const auto clients =
       random_item<Ambush::Clients>(rng, {with_majority, with_victim, with_victim, anywhere});
   if (happens({0, 0.3, 0.7}, 0.6) && test.options.cuts_client_links) ambush.clients = clients;
-  ambush.reboots_bystander =
-      happens({0, 0, 0, 0.5}, 0) && is_enabled(Fault::crash, test) && keeps(Ambush::no_bystander);
+  ambush.reboots_bystanders = happens({0, 0, 0, 0.5}, is_by_crashes ? 0.5 : 0) &&
+                              is_enabled(Fault::crash, test) && keeps(Ambush::no_bystander);
   ambush.repairs_earlier = happens({1, 1, 0.5}, 1);
   const Time soon = random_time(rng, 40 * test.options.pace);
   ambush.duration = happens({0, 0.3, 0.8}, 0.1) ? soon : 60 * test.options.pace;
   const Time head_start = random_time(rng, 6 * test.options.pace);
   if (happens({0, 0.5, 1}, 0.8) && is_enabled(Fault::pause, test) && keeps(Ambush::no_favorite))
     ambush.favors_after = head_start;
-  ambush.blocks_next = happens({0, 0, 0.3}, 0);
+  ambush.blocks_next = happens({0, 0, 0.3}, 0.1);
   ambush.seed = rng();
   return ambush;
 }

@@ -49,7 +49,7 @@ struct Ambush {
   Fault crash = Fault::crash;   ///< or a power loss
   bool has_companions = false;  ///< on the victim's side, which stays a minority
   Clients clients = Clients::reach_all;
-  bool reboots_bystander = false;
+  bool reboots_bystanders = false;  ///< some or all of the other servers
   /// How long after the strike the other servers pause, so that an earlier victim is the first to time
   /// out. By chance alone, the same server would seldom lead again.
   std::optional<Time> favors_after;
@@ -59,8 +59,10 @@ struct Ambush {
   std::uint64_t seed = 0;       ///< for the choices that depend on the cluster's state
 };
 
-/// The style in which one server after another is isolated with a minority, just as it takes charge.
-inline constexpr std::size_t succession_style = 0;
+/// The styles in which one server after another fails just as it takes charge: by being cut off with
+/// a minority, or by losing power while others reboot.
+inline constexpr std::size_t succession_by_cuts = 0;
+inline constexpr std::size_t succession_by_crashes = 1;
 
 /// It uses only the faults that the test enables.
 Ambush draw_ambush(const ProtocolTest& test, const Step& step);

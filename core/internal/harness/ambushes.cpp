@@ -126,9 +126,9 @@ void Ambushes::strike(NodeId victim) {
     repair_victims(repair_rng_);
   if (lasts) head_start_.end();
   deal_blow(ambush, victim, rng);
-  if (ambush.reboots_bystander) {
-    const NodeId bystander = uniform_below(rng, static_cast<std::uint32_t>(cluster_.servers()));
-    if (bystander != victim) injector_.reboot(bystander, Fault::crash, rng);
+  const double share = bernoulli(rng, 0.5) ? 1 : 0.4;
+  for (NodeId server = 0; server < cluster_.servers() && ambush.reboots_bystanders; ++server) {
+    if (server != victim && bernoulli(rng, share)) injector_.reboot(server, Fault::crash, rng);
   }
   watches_from_ = cluster_.now() + (ambush.blocks_next ? ambush.duration : 0);
   if (!lasts) return;

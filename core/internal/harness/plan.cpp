@@ -9,6 +9,7 @@
 namespace distributed::simulation {
 namespace {
 
+// These hold for a whole run.
 constexpr Fault lasting_faults[] = {Fault::clock_offset, Fault::clock_drift, Fault::torn_write};
 
 // The kinds of step that a run uses, each listed once for every unit of its weight. Leaving kinds
@@ -24,7 +25,7 @@ std::vector<Step> draw_mix(const ProtocolTest& test, Generator& rng) {
     enable({Step::Kind::operation, which}, 0.8, 6);
   }
   for (const Fault fault : all_faults) {
-    if (!is_enabled(fault, test) || is_lasting(fault)) continue;
+    if (!is_enabled(fault, test) || std::ranges::count(lasting_faults, fault) > 0) continue;
     enable({Step::Kind::fault, static_cast<std::size_t>(fault)}, 0.5, 3);
   }
   enable({Step::Kind::restart}, 0.8, 4);
@@ -87,8 +88,10 @@ std::vector<Step> draw_ambush_run(const std::vector<Step>& mix, std::uint32_t co
                                   Generator& rng) {
   std::vector<Step> styles(1 + uniform_below(rng, 3), {Step::Kind::ambush});
   for (Step& style : styles) style.which = static_cast<std::uint32_t>(rng());
-  const bool is_succession = bernoulli(rng, 0.3);
-  if (is_succession) styles = {{Step::Kind::ambush, succession_style}};
+  const bool is_succession = bernoulli(rng, 0.35);
+  if (is_succession)
+    styles = {
+        {Step::Kind::ambush, bernoulli(rng, 0.8) ? succession_by_cuts : succession_by_crashes}};
   std::vector<Step> steps;
   if (bernoulli(rng, 0.5)) steps.push_back({Step::Kind::idle, 40});
   if (!is_succession && bernoulli(rng, 0.2)) steps.push_back({Step::Kind::noise});
@@ -115,6 +118,29 @@ Run draw_kind_of_run(const ProtocolTest& test, Generator& rng) {
   const double drawn = uniform_unit(rng);
   if (!test.traits.is_cluster || drawn < 0.12) return Run::independent_faults;
   return drawn < 0.34 ? Run::noise : Run::ambushes;
+}
+
+Plan draw_plan(const ProtocolTest& test, Run run, std::uint32_t usual_steps, Generator& rng) {
+  Plan plan{.options_seed = rng(), .repair_seed = rng(), .steps = {}};
+  const std::vector<Step> mix = draw_mix(test, rng);
+  // The clocks are set first, so that none jumps. They are steps so that the shrinker can drop them.
+  for (const Fault fault : lasting_faults) {
+    if (!is_enabled(fault, test) || !bernoulli(rng, 0.75)) continue;
+    plan.steps.push_back({Step::Kind::fault, static_cast<std::size_t>(fault), rng()});
+  }
+  const std::uint32_t most_steps = test.options.steps.value_or(usual_steps);
+  const std::uint32_t count = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
+  std::vector<Step> steps;
+  if (run == Run::ambushes) steps = draw_ambush_run(mix, count, rng);
+  if (run == Run::noise) steps = draw_noisy_run(mix, count, rng);
+  while (steps.size() < count) steps.push_back(random_item(rng, mix));
+  for (Step& step : steps) {
+    step.seed = rng();
+    step.serial = ++plan.last_serial;
+    plan.steps.push_back(step);
+  }
+  if (run == Run::independent_faults) add_idle_time(plan.steps, rng);
+  return plan;
 }
 
 }  // namespace
@@ -158,36 +184,17 @@ bool is_enabled(Fault fault, const ProtocolTest& test) {
   return !is_left_out(fault, test.options) && missing_for(fault, test) == nullptr;
 }
 
-bool is_lasting(Fault fault) {
-  return std::ranges::count(lasting_faults, fault) > 0;
-}
-
 Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
   Generator rng{seed};
-  Plan plan{.options_seed = rng(), .repair_seed = rng(), .steps = {}};
-  const std::vector<Step> mix = draw_mix(test, rng);
-  // The clocks are set first, so that none jumps. They are steps so that the shrinker can drop them.
-  for (const Fault fault : lasting_faults) {
-    if (!is_enabled(fault, test) || !bernoulli(rng, 0.75)) continue;
-    plan.steps.push_back({Step::Kind::fault, static_cast<std::size_t>(fault), rng()});
-  }
   // Long runs start at once, so that a search of any size finds the bugs that need one.
-  const bool is_long = seed % 8 == 0;
-  const Run run = is_long ? Run::independent_faults : draw_kind_of_run(test, rng);
-  const std::uint32_t usual_steps = run == Run::independent_faults ? 60 : 120;
-  const std::uint32_t most_steps = test.options.steps.value_or(is_long ? 300 : usual_steps);
-  const std::uint32_t count = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
-  std::vector<Step> steps;
-  if (run == Run::ambushes) steps = draw_ambush_run(mix, count, rng);
-  if (run == Run::noise) steps = draw_noisy_run(mix, count, rng);
-  while (steps.size() < count) steps.push_back(random_item(rng, mix));
-  for (Step& step : steps) {
-    step.seed = rng();
-    step.serial = ++plan.last_serial;
-    plan.steps.push_back(step);
-  }
-  if (run == Run::independent_faults) add_idle_time(plan.steps, rng);
-  return plan;
+  if (seed % 8 == 0) return draw_plan(test, Run::independent_faults, 300, rng);
+  const Run run = draw_kind_of_run(test, rng);
+  return draw_plan(test, run, run == Run::independent_faults ? 60 : 120, rng);
+}
+
+Plan plan_plain_run(const ProtocolTest& test, std::uint64_t seed) {
+  Generator rng{seed};
+  return draw_plan(test, Run::independent_faults, 60, rng);
 }
 
 }  // namespace distributed::simulation

@@ -24,9 +24,6 @@ const char* missing_for(Fault fault, const ProtocolTest& test);
 
 bool is_enabled(Fault fault, const ProtocolTest& test);
 
-/// Whether the fault holds for a whole run, and so must be among its first steps.
-bool is_lasting(Fault fault);
-
 /// A duration from 0 to `most`.
 Time random_time(Generator& rng, Time most);
 
@@ -60,5 +57,7 @@ struct Plan {
 };
 
 Plan plan_run(const ProtocolTest& test, std::uint64_t seed);
+/// A short one, without ambushes or noise.
+Plan plan_plain_run(const ProtocolTest& test, std::uint64_t seed);
 
 }  // namespace distributed::simulation

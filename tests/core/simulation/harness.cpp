@@ -131,9 +131,9 @@ TEST_CASE("A failure shows the options, operations, faults, messages, timers and
   const Failure failure = lossy.search(500).failure.value();
   const std::string text = failure.text();
   CHECK_THAT(failure.full_transcript, ContainsSubstring(" is lost ("));
-  for (const char* part : {"Options: latency ", "> write: value ",
-                           "node 0 sends m1 to node 1: value ", "node 1 receives m1 from node 0",
-                           " (lost)", "node 0's timer fires (token 7)", "State: copy "}) {
+  for (const char* part :
+       {"Options: latency ", "> write: value ", " to node 1: value ", "node 1 receives m",
+        " (lost)", "node 0's timer fires (token 7)", "State: copy "}) {
     CHECK_THAT(text, ContainsSubstring(part));
   }
   CHECK(text.find("> write") < text.find("sends m1"));

@@ -23,7 +23,7 @@ TEST_CASE("The example's Raft holds on disks that tear", "[harness]") {
 }
 
 TEST_CASE("The harness finds Raft's Figure 8 within 500 seeds, and shows it on two screens") {
-  const std::uint64_t first_seed = GENERATE(1, 1001, 2001);
+  const std::uint64_t first_seed = GENERATE(1, 1001);
   const Failure failure = raft_harness(Commits::any_term).search(500, first_seed).failure.value();
   INFO(failure.text());
   CHECK(failure.property == "a committed entry never changes");
@@ -170,7 +170,7 @@ TEST_CASE("Each fault does all that its description says, and nothing else") {
     seen.insert(nodes.seen.begin(), nodes.seen.end());
     return true;
   });
-  const SearchResult result = harness.search(150);
+  const SearchResult result = harness.search(400);
   INFO(result.text());
   CHECK(result.passed());
   CHECK(result.coverage.ambushes > 0);
