@@ -94,6 +94,31 @@ void shrink_with_new_choices(std::vector<Step>& steps, Generator rng, const Fail
   }
 }
 
+bool is_wait(const Step& step) {
+  return step.kind == Step::Kind::wait || step.kind == Step::Kind::idle;
+}
+
+// A timeout may need several short waits in a row, none of which can go unless another grows.
+template <typename Fails>
+void merge_waits(std::vector<Step>& steps, Generator rng, const Fails& fails) {
+  constexpr std::size_t paces_of_a_wait = 10;
+  constexpr int most_tries = 8;
+  for (std::size_t first = 0; first < steps.size(); ++first) {
+    std::size_t end = first;
+    std::size_t paces = 0;
+    for (; end < steps.size() && is_wait(steps[end]); ++end)
+      paces += steps[end].kind == Step::Kind::idle ? steps[end].which : paces_of_a_wait;
+    for (int tries = 0; tries < most_tries && end - first > 1; ++tries) {
+      std::vector<Step> merged = steps;
+      merged[first] = {Step::Kind::idle, paces, rng()};
+      erase_block(merged, first + 1, end - first - 1);
+      if (!fails(merged)) continue;
+      steps = std::move(merged);
+      break;
+    }
+  }
+}
+
 // Halves the waits and the noise, and leaves out parts of the ambushes. Returns whether any step has changed.
 template <typename Fails>
 bool trim_steps(std::vector<Step>& steps, const Fails& fails) {
@@ -109,8 +134,7 @@ bool trim_steps(std::vector<Step>& steps, const Fails& fails) {
     }
   };
   for (Step& step : steps) {
-    if (step.kind == Step::Kind::wait || step.kind == Step::Kind::idle ||
-        step.kind == Step::Kind::noise) {
+    if (is_wait(step) || step.kind == Step::Kind::noise) {
       for (const unsigned more : {8U, 4U, 2U, 1U})
         try_trim(step, std::min(step.trim + more, most_halvings));
     } else if (step.kind == Step::Kind::ambush) {
@@ -136,6 +160,8 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
   };
   const Failure flaky{.seed = seed, .property = broken, .kind = Failure::Kind::not_reproducible};
   if (!fails(plan.steps)) return flaky;
+  shrink(plan.steps, fails);
+  merge_waits(plan.steps, Generator{seed}, fails);
   shrink(plan.steps, fails);
   try_plain_runs(test, plan.steps, Generator{~seed}, fails);
   shrink_with_new_choices(plan.steps, Generator{seed}, fails);

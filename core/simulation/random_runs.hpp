@@ -53,7 +53,7 @@ struct HarnessOptions {
   /// How long the cluster may take to settle after the repairs, and to answer a fresh request.
   Time time_to_settle = seconds(120);
   /// The most steps in one run. By default, that is 300 for every eighth seed. Other runs have at
-  /// most 60, or 150 with ambushes or noise, because short runs are quick and find most bugs.
+  /// most 60, or 120 with ambushes or noise, because short runs are quick and find most bugs.
   std::optional<std::uint32_t> steps{};
   /// Faults that the protocol doesn't claim to tolerate. Leaving out crashes leaves out power
   /// losses and crashes before a sync.

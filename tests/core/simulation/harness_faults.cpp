@@ -180,7 +180,7 @@ TEST_CASE("Clients crash only in a protocol that is prepared for it") {
   Harness plain{[](Draw&) { return Plain{}; }};
   plain.operation("ping", [](Plain& nodes, Draw&) { nodes.ping(); });
   plain.always("no client crashes", [](Plain& nodes) { return nodes.network().crashes(1) == 0; });
-  const SearchResult result = plain.search(50);
+  const SearchResult result = plain.search(200);
   CHECK(result.coverage.count(Fault::pause) > 0);
   CHECK_THAT(result.text(), ContainsSubstring("client crashes, for lack of a ProtocolBase with"));
 
