@@ -346,8 +346,7 @@ class Player {
     if (is_over_ || tries.empty()) return;
     if (shown > 0) endless_ = {shown, transcript_.text().size()};
     say(phrase({"! \"", test_.operations[tested.step.which].name,
-                "\" hasn't succeeded within the option "
-                "time_to_settle, while others made ",
+                "\" hasn't succeeded within the option ", "time_to_settle, while others made ",
                 others, " requests. If it needn't, set allows_starvation"}));
     fail(nobody_starves);
   }
