@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "internal/arguments.hpp"
+#include "internal/harness/ambush.hpp"
 #include "internal/harness/gaps.hpp"
 #include "internal/harness/player.hpp"
 #include "internal/harness/watchdog.hpp"
@@ -56,6 +57,22 @@ bool has_leaked_state(const ProtocolTest& test, std::uint64_t first_seed, std::u
   return false;
 }
 
+// A simple bug that a long or noisy run has happened to find usually shows in a plain run too, which
+// shrinks much further.
+template <typename Fails>
+void try_plain_runs(const ProtocolTest& test, std::vector<Step>& steps, Generator rng,
+                    const Fails& fails) {
+  constexpr int most_tries = 200;
+  int failures_left = 8;
+  for (int tries = 0; tries < most_tries && failures_left > 0 && steps.size() > 2; ++tries) {
+    std::vector<Step> plain = plan_plain_run(test, rng()).steps;
+    if (!fails(plain)) continue;
+    --failures_left;
+    shrink(plain, fails);
+    if (plain.size() <= steps.size()) steps = std::move(plain);
+  }
+}
+
 // A step's target and timing depend on the steps before it, so a shorter run may fail only if its
 // steps make other choices. Deleting alone would keep steps that merely line the others up.
 template <typename Fails>
@@ -77,11 +94,65 @@ void shrink_with_new_choices(std::vector<Step>& steps, Generator rng, const Fail
   }
 }
 
+bool is_wait(const Step& step) {
+  return step.kind == Step::Kind::wait || step.kind == Step::Kind::idle;
+}
+
+// A timeout may need several short waits in a row, none of which can go unless another grows.
+template <typename Fails>
+void merge_waits(std::vector<Step>& steps, Generator rng, const Fails& fails) {
+  constexpr std::size_t paces_of_a_wait = 10;
+  constexpr int most_tries = 8;
+  for (std::size_t first = 0; first < steps.size(); ++first) {
+    std::size_t end = first;
+    std::size_t paces = 0;
+    for (; end < steps.size() && is_wait(steps[end]); ++end)
+      paces += steps[end].kind == Step::Kind::idle ? steps[end].which : paces_of_a_wait;
+    for (int tries = 0; tries < most_tries && end - first > 1; ++tries) {
+      std::vector<Step> merged = steps;
+      merged[first] = {Step::Kind::idle, paces, rng()};
+      erase_block(merged, first + 1, end - first - 1);
+      if (!fails(merged)) continue;
+      steps = std::move(merged);
+      break;
+    }
+  }
+}
+
+// Halves the waits and the noise, and leaves out parts of the ambushes. Returns whether any step has changed.
+template <typename Fails>
+bool trim_steps(std::vector<Step>& steps, const Fails& fails) {
+  constexpr unsigned most_halvings = 15;
+  bool has_changed = false;
+  const auto try_trim = [&](Step& step, unsigned trim) {
+    if (trim == step.trim) return;
+    const std::uint8_t before = std::exchange(step.trim, static_cast<std::uint8_t>(trim));
+    if (fails(steps)) {
+      has_changed = true;
+    } else {
+      step.trim = before;
+    }
+  };
+  for (Step& step : steps) {
+    if (is_wait(step) || step.kind == Step::Kind::noise) {
+      for (const unsigned more : {8U, 4U, 2U, 1U})
+        try_trim(step, std::min(step.trim + more, most_halvings));
+    } else if (step.kind == Step::Kind::ambush) {
+      for (unsigned part = 1; part <= Ambush::last_trim; part *= 2)
+        try_trim(step, step.trim | part);
+    }
+  }
+  return has_changed;
+}
+
 Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::string& broken) {
   Plan plan = plan_run(test, seed);
   const auto replay = [&](const std::vector<Step>& steps, Transcribe transcribe) {
     Coverage ignored;
-    return judge(test, {plan.options_seed, plan.repair_seed, steps, plan.last_serial}, transcribe,
+    // The steps may be another plan's, and the fresh requests' values must follow theirs too.
+    std::int64_t last_serial = plan.last_serial;
+    for (const Step& step : steps) last_serial = std::max(last_serial, step.serial);
+    return judge(test, {plan.options_seed, plan.repair_seed, steps, last_serial}, transcribe,
                  ignored);
   };
   const auto fails = [&](const std::vector<Step>& steps) {
@@ -90,7 +161,11 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
   const Failure flaky{.seed = seed, .property = broken, .kind = Failure::Kind::not_reproducible};
   if (!fails(plan.steps)) return flaky;
   shrink(plan.steps, fails);
+  merge_waits(plan.steps, Generator{seed}, fails);
+  shrink(plan.steps, fails);
+  try_plain_runs(test, plan.steps, Generator{~seed}, fails);
   shrink_with_new_choices(plan.steps, Generator{seed}, fails);
+  while (trim_steps(plan.steps, fails)) shrink(plan.steps, fails);
 
   // Only this run calls describe(). If that throws, the transcript says so, and the failure stands.
   const Played shown = replay(plan.steps, Transcribe::yes);
@@ -103,7 +178,12 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
     if (broken == rejection_changes_nothing && played.fingerprint != shown.fingerprint)
       return flaky;
   }
-  return Failure{seed, broken, plan.steps.size(), shown.transcript};
+  return Failure{seed,
+                 broken,
+                 plan.steps.size(),
+                 shown.transcript,
+                 Failure::Kind::broken,
+                 shown.full_transcript};
 }
 
 void check_test(const ProtocolTest& test) {
@@ -138,6 +218,10 @@ std::string Failure::text() const {
   if (kind == Kind::nothing_checked) {
     return phrase({"The search checked nothing, because ", property, ".\n"});
   }
+  if (kind == Kind::never_reached) {
+    return phrase({"Nothing failed, but no seed reached the situation \"", property,
+                   "\", so the search isn't a pass.\n"});
+  }
   if (kind == Kind::not_reproducible) {
     constexpr const char* cause =
         "The protocol or a property depends on more than the seed. The usual cause is a static or\n"
@@ -162,7 +246,13 @@ std::string SearchResult::text() const {
   for (const Fault fault : all_faults) {
     append(text, {", ", plural_name(fault), ": ", coverage.count(fault)});
   }
-  text += "\nNot tested:\n";
+  append(text, {", ambushes: ", coverage.ambushes,
+                ", requests under load: ", coverage.requests_under_load, "\n"});
+  if (!coverage.situations.empty()) text += "Reached:\n";
+  for (const auto& [name, seeds] : coverage.situations) {
+    append(text, {"  - \"", name, "\" in ", seeds, seeds == 1 ? " seed\n" : " seeds\n"});
+  }
+  text += "Not tested:\n";
   for (const std::string& gap : untested) append(text, {"  - ", gap, "\n"});
   return text;
 }
@@ -171,6 +261,8 @@ SearchResult run_seeds(const ProtocolTest& test, std::uint64_t seeds, std::uint6
   check_test(test);
   Watchdog watchdog{first_seed};
   SearchResult result;
+  for (const auto& situation : test.sometimes)
+    result.coverage.situations.push_back({situation.name});
   for (std::uint64_t passed = 0; passed < seeds; ++passed) {
     const std::uint64_t seed = first_seed + passed;
     watchdog.set_seed(seed);
@@ -191,9 +283,14 @@ SearchResult run_seeds(const ProtocolTest& test, std::uint64_t seeds, std::uint6
   }
   if (const std::optional<std::string> reason = why_empty(test, result)) {
     result.failure = Failure{.property = *reason, .kind = Failure::Kind::nothing_checked};
-  } else {
-    result.untested = list_untested(test, result.coverage);
+    return result;
   }
+  for (const auto& [name, reached_by] : result.coverage.situations) {
+    if (reached_by > 0) continue;
+    result.failure = Failure{.property = name, .kind = Failure::Kind::never_reached};
+    return result;
+  }
+  result.untested = list_untested(test, result.coverage);
   return result;
 }
 
