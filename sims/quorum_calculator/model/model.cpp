@@ -176,10 +176,8 @@ void QuorumCalculator::reset_scene() {
   if (has_begun()) note_event(Event::resize);
   act([this] {
     protocol_.start_over(quorum().n);
-    // Crashes that a URL parameter sets before the run starts stay, and so do those that a goal asks for.
-    const int first = goal() == Goal::survive ? quorum().n : 0;
-    for (int node = first; node < most_replicas && has_begun(); ++node)
-      protocol_.set_up(node, true);
+    // Crashes that a URL parameter sets before the run starts stay.
+    for (int node = 0; node < most_replicas && has_begun(); ++node) protocol_.set_up(node, true);
   });
   record_.end_all(Delivery::lost, now());
 }
@@ -195,7 +193,6 @@ void QuorumCalculator::begin_request() {
   act([this] { protocol_.finish(); });
   note_event(Event::request);
   forget_picks();
-  journal_.is_read_picked = false;
 }
 
 // Returns false if it rejected the read instead, because too few replicas are up.
@@ -236,7 +233,6 @@ void QuorumCalculator::ask(int node) {
   if (!can_wait && !try_to_read()) return;
   note_event(Event::request);
   journal_.is_read_rejected = false;
-  journal_.is_read_picked = true;
   if (!is_complete) journal_.picked = picked;
   act([&] { is_complete ? protocol_.read_from(picked) : protocol_.forget_read(); });
 }

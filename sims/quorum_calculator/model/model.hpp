@@ -31,17 +31,12 @@ struct Settings {
   double uptime() const { return uptime_percent / 100; }
 };
 
-enum class Goal { none, read_back, old_price, survive };
-/// How many crashes Goal::survive asks for.
-constexpr int goal_crashes = 2;
-
 class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
  public:
   explicit QuorumCalculator(std::uint64_t seed);
 
   const Settings& settings() const { return settings_; }
   const distributed::Quorum& quorum() const { return settings_.quorum; }
-  Goal goal() const { return Goal::none; }
   const Outcome& outcome() const { return outcome_; }
   /// For drawing the messages in flight. Everything else is in outcome().
   const Store& store() const { return protocol_; }
@@ -53,6 +48,8 @@ class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
 
   /// A write and a read in a row would otherwise be a long wait.
   double time_scale() const override { return outcome_.is_read_planned ? 2 : 1; }
+  /// A single request only animates a move, but a write with a read to follow is a run to watch.
+  bool is_playing_run() const override { return outcome_.is_read_planned; }
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
 

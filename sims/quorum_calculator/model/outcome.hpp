@@ -16,16 +16,7 @@ namespace microsims::quorum_sim {
 using distributed::contains;
 
 /// What happened last. The start and the end of a request both count as `request`.
-enum class Event {
-  none,
-  goal_start,
-  request,
-  resize,
-  quorum_change,
-  crash_or_restart,
-  delivery,
-  drop
-};
+enum class Event { none, request, resize, quorum_change, crash_or_restart, delivery, drop };
 
 /// Why a successful read returned what it did.
 enum class Verdict {
@@ -79,7 +70,6 @@ struct Journal {
   Event last_event = Event::none;
   int last_node = -1;             // the replica that the event happened to, if there is just one
   bool is_read_rejected = false;  // the last request wasn't sent, because too few replicas were up
-  bool is_read_picked = false;    // the reader chose the replicas of the last read
   std::vector<int> picked;        // for the next read, which starts once there are R of them
   std::vector<Sale> sales;        // the last two since the last write
   std::size_t customers = 0;      // how many sales there have been in all

@@ -103,7 +103,6 @@ Situation situation_after_read(const Outcome& outcome) {
 std::optional<Situation> situation_after_move(const Outcome& outcome) {
   const int node = outcome.journal.last_node;
   switch (outcome.journal.last_event) {
-    case Event::goal_start:
     case Event::resize:
       return Situation::started_over;
     case Event::crash_or_restart:

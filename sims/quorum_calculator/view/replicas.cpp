@@ -144,13 +144,6 @@ struct Replicas {
     return actions;
   }
 
-  // What a tap on a replica does during a goal whose task says so.
-  std::optional<Chip> goal_chip_of(int node) const {
-    if (model.goal() == Goal::survive) return crash_chip_of(node);
-    if (model.goal() == Goal::old_price && replica(node).is_up) return read_chip_of(node);
-    return std::nullopt;
-  }
-
   // The one of a replica's actions that is on show before the reader reaches for it.
   std::optional<Chip> chip_on_show(int node) const {
     if (!outcome.journal.picked.empty()) return read_chip_of(node);
@@ -194,16 +187,6 @@ struct Replicas {
   void draw_actions(int node, const Box& token, int reached) const {
     Canvas& canvas = board.canvas();
     const Box area = board.to_canvas(token);
-    if (const auto chip = goal_chip_of(node); chip && board.offers(chip->action.command)) {
-      // Once the goal has its crashes, more Crash chips would only hide the read.
-      if (model.goal() == Goal::survive && replica(node).is_up && outcome.down >= goal_crashes) {
-        touch::tap(canvas, model, area, chip->action);
-        return;
-      }
-      hang_row(token, {*chip}, stagger(board, pitch, node));
-      touch::tap_also(canvas, model, area, chip->action.command);
-      return;
-    }
     std::vector<Chip> actions = actions_of(node);
     if (node == reached) {
       hang_row(token, actions, 0);

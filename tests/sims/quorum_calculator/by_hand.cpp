@@ -1,6 +1,5 @@
 // The figure under a pointer, with its chips hidden as a reader finds them.
 
-#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
@@ -38,7 +37,6 @@ class QuorumByHand {
   }
 
   std::string said() const { return Presenter{*session_}.status_line().text(); }
-  std::string verdict() const { return Presenter{*session_}.goals().status.sentence; }
   quorum_sim::Outcome outcome() const {
     return play::model_of<quorum_sim::QuorumCalculator>(*session_).outcome();
   }
@@ -48,16 +46,9 @@ class QuorumByHand {
     for (const auto& area : watched_.scene.occupied_areas()) append(all, {area.words, " "});
     return all.find(phrase({" ", words, " "})) != std::string::npos;
   }
-  bool shows_hand() const {
-    return has_area([](const auto& area) { return area.sign == Canvas::Sign::hand; });
-  }
   const std::vector<Canvas::Target>& targets() const { return watched_.scene.targets(); }
 
  private:
-  bool has_area(const auto& is_wanted) const {
-    const auto& areas = watched_.scene.occupied_areas();
-    return std::any_of(areas.begin(), areas.end(), is_wanted);
-  }
   ImVec2 place_of(std::string_view target) const {
     const Box* box = watched_.scene.place_of(target);
     REQUIRE(box);
@@ -97,7 +88,7 @@ TEST_CASE("From the first screen, taps choose the replicas of a write and of a r
     }
     figure.tap_replicas({2});
     figure.tap("ask-2");
-    // Outside a goal, a tap still only brings out a replica's actions.
+    // While a read is being picked, a tap still only brings out a replica's actions.
     figure.tap_replicas({1});
     CHECK(figure.outcome().journal.picked == std::vector{1});
     CHECK(figure.shows(stage_texts::crash_chip));
@@ -117,33 +108,6 @@ TEST_CASE("After a write and a read, a tap brings out the chip that crashes a re
     figure.tap("node-4-down");
     CHECK(figure.outcome().down == 1);
     CHECK(figure.shows(hand_words::read_earlier));
-  }
-}
-
-// With this seed, the write reaches nodes 1, 2 and 4.
-TEST_CASE("A tap reads a replica during the second goal, and crashes it during the third",
-          "[quorum-calculator]") {
-  for (const ImVec2 size : both_boards) {
-    QuorumByHand figure{size};
-    figure.use("goal-old-price");
-    figure.tap_replicas({3, 3, 5});
-    CHECK_THAT(figure.said(), HasSentence(hand_words::picking, {{"count", 1}}));
-    figure.tap_replicas({2});
-    CHECK_THAT(figure.verdict(), HasSentence(hand_words::goal_cannot_miss, {{"count", 3}}));
-    figure.use("r=2");
-    figure.tap_replicas({1, 3});
-    CHECK_THAT(figure.verdict(), HasSentence(hand_words::goal_pick_others));
-    figure.tap_replicas({3, 5});
-    CHECK_THAT(figure.verdict(), HasSentence(hand_words::goal_stale));
-    CHECK(figure.shows(hand_words::stale_stamp));
-
-    figure.use("goal-survive");
-    CHECK(figure.shows_hand());
-    figure.tap_replicas({1, 2, 5, 1});
-    CHECK(figure.outcome().down == 2);
-    figure.use("leave-goal");
-    figure.tap_replicas({3});
-    CHECK(figure.outcome().down == 2);
   }
 }
 

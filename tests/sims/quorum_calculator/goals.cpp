@@ -1,4 +1,4 @@
-// The figure's three goals.
+// The figure's first goal, and the links into goals that earlier releases stored. story.cpp has the other two.
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -7,7 +7,8 @@
 #include "../sanitized.hpp"
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
-#include "stage/narration/presenter.hpp"
+#include "stage/session/session_builder.hpp"
+#include "stage/timeline/commands.hpp"
 #include "stage/timeline/pacer.hpp"
 
 using namespace microsims;
@@ -16,13 +17,15 @@ namespace {
 
 namespace goal_words = quorum_calculator_texts;
 
-// Makes the moves, and lets each one finish.
-tasks::Status status_after(Session& session, std::string_view moves) {
+// Starts the first goal, makes the moves, and lets each one finish.
+tasks::Status status_after(std::string_view moves) {
+  play::Figure figure{"quorum-calculator", "", play::undrawn_figure};
+  figure.start_goal(1);
   while (!moves.empty()) {
-    play::perform(session, take_until(moves, ','));
-    if (session.model().moving()) REQUIRE_FALSE(session.advance(play::long_enough));
+    figure.use(take_until(moves, ','));
+    figure.settle();
   }
-  return Presenter{session}.goals().status;
+  return figure.verdict();
 }
 
 struct GoalRoute {
@@ -31,15 +34,20 @@ struct GoalRoute {
   tasks::Status::Kind kind;
 };
 
-// With this seed, a goal's first write reaches nodes 1, 2 and 4.
-void check_routes(std::string_view goal, std::initializer_list<GoalRoute> routes) {
+void check_routes(std::initializer_list<GoalRoute> routes) {
   for (const GoalRoute& route : routes) {
     INFO(route.moves);
-    const auto session = play::open(*find_sim("quorum-calculator"), "");
-    const tasks::Status status = status_after(*session, phrase({goal, ",", route.moves}));
+    const tasks::Status status = status_after(route.moves);
     CHECK_THAT(status.sentence, play::HasSentence(route.verdict));
     CHECK(status.kind == route.kind);
   }
+}
+
+std::unique_ptr<Session> open_stored(std::string_view release, std::string_view moves) {
+  auto session = std::make_unique<Session>(*find_sim("quorum-calculator"), 1);
+  (void)SessionBuilder{*session}.open(
+      phrase({"n=3&w=2&r=2&seed=1&link-version=", release, "&do=", moves, "&at=9"}));
+  return session;
 }
 
 }  // namespace
@@ -47,7 +55,6 @@ void check_routes(std::string_view goal, std::initializer_list<GoalRoute> routes
 TEST_CASE("The first goal takes a write and a read that returns it", "[quorum-calculator]") {
   using Kind = tasks::Status::Kind;
   check_routes(
-      "goal-read-back",
       {{"simulate-write,simulate-read", goal_words::goal_overlapped, Kind::won},
        {"w=1,r=1,write-2,ask-2", goal_words::goal_unguaranteed, Kind::won},
        {"simulate-write,w=2,simulate-read", goal_words::goal_overlapped_earlier, Kind::won},
@@ -56,84 +63,40 @@ TEST_CASE("The first goal takes a write and a read that returns it", "[quorum-ca
        {"simulate-write,simulate-read,r=4", goal_words::goal_now_read, Kind::note},
        {"simulate-write,simulate-read,node-1-down=true", goal_words::goal_now_read, Kind::note},
        {"w=1,simulate-stale-read", goal_words::goal_missed_write, Kind::miss}});
-  for (const char* moves : {"simulate-read", "w=5,node-1-down=true,simulate-write,simulate-read"}) {
-    const auto session = play::open(*find_sim("quorum-calculator"), "?do=goal-read-back@0");
-    CHECK(status_after(*session, moves).kind == Kind::none);
-  }
+  for (const char* moves : {"simulate-read", "w=5,node-1-down=true,simulate-write,simulate-read"})
+    CHECK(status_after(moves).kind == Kind::none);
 }
 
-TEST_CASE("The second goal takes a stale read, and says what prevents one", "[quorum-calculator]") {
-  using Kind = tasks::Status::Kind;
-  check_routes("goal-old-price",
-               {{"r=2,ask-3,ask-5", goal_words::goal_stale, Kind::won},
-                {"w=5,r=1,ask-3", goal_words::goal_stale_earlier, Kind::won},
-                {"r=1,simulate-stale-read", goal_words::goal_pick_yourself, Kind::note},
-                {"w=2,write-1,deliver-2,ask-3,ask-4,ask-5", goal_words::goal_stale, Kind::won},
-                {"simulate-worst-read", goal_words::goal_cannot_miss, Kind::miss},
-                {"w=5,simulate-write,simulate-read", goal_words::goal_cannot_miss, Kind::miss},
-                {"r=2,ask-1,ask-5", goal_words::goal_pick_others, Kind::miss},
-                {"w=2", goal_words::goal_write_again, Kind::note},
-                {"let-them-arrive", goal_words::goal_write_again, Kind::note},
-                {"r=2,deliver-5,ask-3,ask-5", goal_words::goal_write_again, Kind::note}});
+TEST_CASE("A stored link into the first goal starts the cluster over", "[quorum-calculator]") {
+  const auto session = open_stored(
+      "0.13.0", "simulate-write@0,node-1-down=true@3,goal-read-back@3,leave-goal@3,ask-1@3");
+  const auto& outcome = play::model_of<quorum_sim::QuorumCalculator>(*session).outcome();
+  CHECK((outcome.latest_version == 1 && outcome.down == 0));
+  CHECK(outcome.journal.picked == std::vector{0});
+  CHECK(session->timeline().unmade_until(session->timeline().end()).empty());
 }
 
-TEST_CASE("The third goal is won by exactly the quorums that overlap and spare two replicas",
+TEST_CASE("A stored link into a retired goal keeps its quorums, and names the goal",
           "[quorum-calculator]") {
-  for (int n = 3; n <= 7; ++n) {
-    for (int w = 1; w <= n; ++w) {
-      for (int r = 1; r <= n; ++r) {
-        CAPTURE(n, w, r);
-        const auto session = play::open(*find_sim("quorum-calculator"), "");
-        const tasks::Status status = status_after(
-            *session, phrase({"goal-survive,n=", n, ",w=", w, ",r=", r,
-                              ",node-1-down=true,node-3-down=true,simulate-write,simulate-read"}));
-        Text reason = n < 5 ? goal_words::goal_too_small : goal_words::goal_no_guarantee;
-        if (w + r > n) reason = goal_words::goal_survived;
-        if (r > n - 2) reason = goal_words::goal_no_reads;
-        if (w > n - 2) reason = goal_words::goal_no_writes;
-        CHECK_THAT(status.sentence, play::HasSentence(reason));
-        CHECK((status.kind == tasks::Status::Kind::won) == (w + r > n && std::max(w, r) <= n - 2));
-      }
-    }
-  }
+  const auto check = [](std::string_view release, std::string_view goal, distributed::Quorum quorum,
+                        int version) {
+    CAPTURE(release, goal);
+    const auto session = open_stored(release, phrase({goal, "@0"}));
+    const auto& model = play::model_of<quorum_sim::QuorumCalculator>(*session);
+    CHECK(model.quorum() == quorum);
+    CHECK(model.outcome().latest_version == version);
+    const auto unmade = session->timeline().unmade_until(session->timeline().end());
+    REQUIRE(unmade.size() == 1);
+    CHECK(unmade[0].command.id == goal);
+  };
+  check("0.12.0", "goal-old-price", {5, 3, 3}, 2);
+  check("0.12.0", "goal-survive", {4, 3, 2}, 1);
+  check("0.13.0", "goal-old-price", {3, 2, 2}, 2);
+  check("0.13.0", "goal-survive", {3, 3, 1}, 1);
 }
 
-TEST_CASE("The third goal counts only requests that met the crashes", "[quorum-calculator]") {
-  using Kind = tasks::Status::Kind;
-  check_routes("goal-survive",
-               {{"node-1-down=true,node-2-down=true,n=6,w=4,r=3,simulate-write,simulate-read",
-                 goal_words::goal_survived, Kind::won},
-                {"node-1-down=true,node-4-down=true,n=3,n=5,simulate-write",
-                 goal_words::goal_crash_first, Kind::note},
-                {"w=3,r=3,simulate-write,simulate-read,node-1-down=true,node-2-down=true",
-                 goal_words::goal_now_write, Kind::note},
-                {"w=3,r=3,node-1-down=true,node-2-down=true,node-3-down=true,simulate-write",
-                 goal_words::goal_two_are_enough, Kind::miss}});
-}
-
-TEST_CASE("Two goals keep N, W and R, and the third starts with W = N and R = 1",
-          "[quorum-calculator]") {
-  for (const distributed::Quorum quorum :
-       {distributed::Quorum{3, 2, 2}, {5, 2, 2}, {5, 3, 2}, {5, 3, 3}, {7, 4, 4}}) {
-    for (int goal = 1; goal <= 3; ++goal) {
-      CAPTURE(quorum.n, quorum.w, goal);
-      play::Figure figure{"quorum-calculator",
-                          phrase({"?n=", quorum.n, "&w=", quorum.w, "&r=", quorum.r})};
-      figure.start_goal(goal);
-      const auto [n, w, r] = goal == 3 ? distributed::Quorum{quorum.n, quorum.n, 1} : quorum;
-      CHECK(play::model_of<quorum_sim::QuorumCalculator>(figure.session()).quorum() ==
-            distributed::Quorum{n, w, r});
-      CHECK_THAT(figure.said(),
-                 play::HasSentence(goal_words::new_cluster, {{"n", n}, {"w", w}, {"r", r}}));
-    }
-  }
-}
-
-TEST_CASE("No result or win outlives a change of the cluster, and each goal can be won afterward",
+TEST_CASE("No result or win outlives a change of the cluster, and the goal can be won afterward",
           "[quorum-calculator][at-random]") {
-  constexpr std::string_view solutions[] = {
-      "w=3,r=3,simulate-write,simulate-read", "w=1,r=1,write-1,ask-2",
-      "n=6,w=3,r=4,node-2-down=true,node-6-down=true,simulate-write,simulate-read"};
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 3 : 12); ++seed) {
     play::Figure figure{"quorum-calculator", phrase({"?seed=", seed})};
     figure.controls.emplace_back("clear-run");
@@ -152,16 +115,24 @@ TEST_CASE("No result or win outlives a change of the cluster, and each goal can 
            {goal_words::acknowledged, goal_words::stale_stamp, goal_words::in_both})
         CHECK_FALSE(figure.shows(result));
     };
-    for (int goal = 1; goal <= 3; ++goal) {
-      figure.play_at_random(3 * seed + static_cast<std::uint32_t>(goal), 12);
-      figure.use("simulate-write");
-      figure.start_goal(goal);
-      CHECK_FALSE(figure.has_won());
-      figure.use(solutions[goal - 1]);
-      figure.settle();
-      // The first goal keeps N, so its read can miss.
-      CHECK(figure.has_won() == (goal > 1 || !figure.shows(goal_words::stale_stamp)));
-    }
+    figure.start_goal(1);
+    figure.play_at_random(seed, 36);
+    figure.use("n=6,w=3,r=4");
+    CHECK_FALSE(figure.has_won());
+    figure.use("simulate-write,simulate-read");
+    figure.settle();
+    CHECK(figure.has_won());
+  }
+}
+
+TEST_CASE("A press on a disabled control finishes a write, but not the run of a stale read",
+          "[quorum-calculator]") {
+  for (const bool is_run : {false, true}) {
+    quorum_sim::QuorumCalculator model{1};
+    play::set(model, "r", "2");
+    play::press(model, is_run ? "simulate-stale-read" : "simulate-write");
+    REQUIRE_FALSE(model.controls().find("let-them-arrive")->is_enabled());
+    CHECK(animation_before(model, "let-them-arrive").has_value() != is_run);
   }
 }
 

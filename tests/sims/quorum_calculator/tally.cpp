@@ -4,7 +4,6 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 #include <set>
-#include <tuple>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
@@ -74,28 +73,17 @@ class QuorumTally {
  private:
   bool says(Text sentence) const { return play::HasSentence(sentence).match(figure_.said()); }
 
-  void start_goal(std::string_view id) {
-    if (id == "goal-survive") std::tie(w_, r_) = std::tuple{n_, 1};
-    version_ = id == "goal-old-price" ? 2 : 1;
-    written_w_ = w_;
-    down_.clear();
-  }
-
   void note(const Command& command) {
     const auto number = [&] { return static_cast<int>(std::get<double>(*command.value)); };
     has_delivered_ |= command.id.starts_with("deliver-");
     if (command.id == "w") w_ = number();
     if (command.id == "r") r_ = number();
-    if (command.id.find("goal") != std::string::npos) keeps_crashes_ = command.id == "goal-survive";
-    if (command.id.starts_with("goal-")) start_goal(command.id);
     if (command.id == "n") {
       n_ = number();
       w_ = std::min(w_, n_);
       r_ = std::min(r_, n_);
       version_ = 1;
-      std::erase_if(down_, [this](const std::string& id) {
-        return !keeps_crashes_ || play::whole_numbers_in(id).at(0) > n_;
-      });
+      down_.clear();
     }
     if (command.id.ends_with("-down")) {
       down_.erase(command.id);
@@ -229,7 +217,6 @@ class QuorumTally {
   int r_ = 3;
   int version_ = 1;
   int written_w_ = 0;
-  bool keeps_crashes_ = false;  // when N changes
   bool has_delivered_ = false;  // by hand, which can take a write beyond its quorum
   std::set<std::string> down_;
   int reads_checked_ = 0;

@@ -27,8 +27,6 @@ class Referee {
       is_write_outdated_ = has_write_ended_;
       is_read_outdated_ = has_read_ended_;
     }
-    if (command.id.ends_with("-read")) has_picked_ = false;
-    if (command.id.starts_with("ask-")) has_picked_ = true;
     look();
   }
 
@@ -43,15 +41,6 @@ class Referee {
   bool has_read_back() const {
     return is_acknowledged() && version_read() == outcome().latest_version;
   }
-  bool has_picked_old_price() const {
-    return has_picked_ && version_read() > 0 && version_read() < outcome().last_read->confirmed;
-  }
-  bool has_survived() const {
-    const auto [n, w, r] = outcome().quorum;
-    const int up = count(&Replica::is_up);
-    return n - up >= 2 && up >= w && up >= r && w + r > n && has_read_back() &&
-           count(&Replica::has_acknowledged) == w && !is_write_outdated_;
-  }
 
   void check_sentences() {
     words_ = phrase({figure_.goals().status.sentence, " ", figure_.said(), " ",
@@ -59,21 +48,9 @@ class Referee {
     const auto [n, w, r] = outcome().quorum;
     const int acks = count(&Replica::has_acknowledged);
     const int up = count(&Replica::is_up);
-    const int acknowledged = outcome().last_read ? outcome().last_read->confirmed : 1;
-    const std::vector<int> holders = outcome().replicas_where(
-        [acknowledged](const Replica& each) { return each.version >= acknowledged; });
     // The panel's verdict is YES exactly if w + r > n.
     check(texts::goal_overlapped, w + r > n && acks + r > n, {{"w", acks}, {"r", r}, {"n", n}});
     check(texts::goal_unguaranteed, w + r <= n && acks + r <= n, {{"w", acks}, {"r", r}, {"n", n}});
-    check(texts::goal_stale, w + r <= n, {{"r", r}, {"n", n}});
-    check(texts::goal_stale_earlier, w + r > n, {{"r", r}, {"n", n}});
-    check(texts::goal_cannot_miss, version_read() >= acknowledged,
-          {{"count", holders.size()}, {"n", n}, {"r", r}});
-    check(texts::goal_now_write, n - up >= 2, {{"down", n - up}});
-    check(texts::goal_no_writes, up < w, {{"w", w}, {"spare", n - w}});
-    check(texts::goal_no_reads, up < r, {{"r", r}, {"spare", n - r}});
-    check(texts::goal_too_small, n < 5, {{"n", n}});
-    check(texts::goal_survived, true, {{"up", up}});
     check(texts::enough_up, up >= w && up >= r, {{"up", up}, {"w", w}});
     check_nodes(texts::fresh_by_rule, both());
     check_nodes(texts::told_both, both());
@@ -125,44 +102,56 @@ class Referee {
   bool has_read_ended_ = false;
   bool is_write_outdated_ = false;
   bool is_read_outdated_ = false;
-  bool has_picked_ = false;
   std::string words_;  // the verdict, the status line and the summary
 };
 
-void check_goal(int number, const std::vector<std::string_view>& openings,
-                bool (Referee::*is_met)() const) {
-  play::check_goal("quorum-calculator", number, openings, [is_met](play::Figure& figure) {
+TEST_CASE("The first goal is won exactly when a read returns an acknowledged write",
+          "[quorum-calculator][at-random]") {
+  const auto prepare = [](play::Figure& figure) {
     for (const char* id : {"ask-1", "ask-2", "ask-3", "ask-5", "write-2", "deliver-1", "deliver-3",
                            "node-1-down", "node-2-down", "simulate-write", "simulate-read"})
       figure.controls.emplace_back(id);
     const auto referee = std::make_shared<Referee>(figure);
     figure.after_command = [referee](const Command& command) { referee->follow(command); };
     figure.check = [referee] { referee->check_sentences(); };
-    return [referee, is_met] {
+    return [referee] {
       referee->look();
-      return ((*referee).*is_met)();
+      return referee->has_read_back();
     };
-  });
+  };
+  play::check_goal("quorum-calculator", 1,
+                   {"", "simulate-write,w=2,simulate-read", "w=1,simulate-write,w=3,simulate-read"},
+                   prepare);
 }
 
-TEST_CASE("The first goal is won exactly when a read returns an acknowledged write",
-          "[quorum-calculator][at-random]") {
-  check_goal(1, {"", "simulate-write,w=2,simulate-read", "w=1,simulate-write,w=3,simulate-read"},
-             &Referee::has_read_back);
+const Outcome& outcome_in(const play::Figure& figure) {
+  return play::model_of<quorum_sim::QuorumCalculator>(figure.session()).outcome();
 }
 
-TEST_CASE("The second goal is won exactly when the reader picks a stale read",
+TEST_CASE("The second goal is won exactly when the fewest replicas have survived three crashes",
           "[quorum-calculator][at-random]") {
-  check_goal(2, {"", "r=1,ask-3", "r=2,simulate-stale-read", "w=5,r=1,ask-5"},
-             &Referee::has_picked_old_price);
+  const auto prepare = [](play::Figure& figure) {
+    return [&figure] {
+      const Outcome& now = outcome_in(figure);
+      const auto [n, w, r] = now.quorum;
+      const bool has_survived = now.down == 3 && now.sale && now.sale->version == 2 &&
+                                now.write == quorum_sim::Progress::succeeded;
+      return has_survived && w + r > n && n == 7;
+    };
+  };
+  play::check_goal("quorum-calculator", 2, {"", "n=7,w=4,r=4"}, prepare);
 }
 
-TEST_CASE("The third goal is won exactly when overlapping quorums work with two replicas down",
+TEST_CASE("The third goal is won exactly when Ann pays the new price and Ben the old one",
           "[quorum-calculator][at-random]") {
-  check_goal(3,
-             {"", "node-1-down=true,node-2-down=true",
-              "n=5,w=3,r=3,node-1-down=true,node-4-down=true,simulate-write,simulate-read"},
-             &Referee::has_survived);
+  const auto prepare = [](play::Figure& figure) {
+    return [&figure] {
+      const auto& sales = outcome_in(figure).journal.sales;
+      return sales.size() == 2 && sales[0].customer == 0 && sales[0].version == 2 &&
+             sales[1].version == 1;
+    };
+  };
+  play::check_goal("quorum-calculator", 3, {"", "deliver-2,ask-1,ask-2,ask-1"}, prepare);
 }
 
 // A move that names replicas by their place in `order`.
@@ -176,9 +165,9 @@ std::string draw_move(distributed::Generator& rng, const std::vector<int>& order
   return moves[distributed::uniform_below(rng, std::size(moves))];
 }
 
-std::vector<std::string> verdicts_of(int goal, std::uint32_t seed, const std::vector<int>& order) {
+std::vector<std::string> verdicts_of(std::uint32_t seed, const std::vector<int>& order) {
   play::Figure figure{"quorum-calculator", "?w=2&r=2", play::undrawn_figure};
-  figure.start_goal(goal);
+  figure.start_goal(1);
   figure.use(phrase({"n=5,write-", order[0], ",deliver-", order[1]}));
   distributed::Generator rng{seed};
   std::vector<std::string> verdicts;
@@ -193,10 +182,8 @@ std::vector<std::string> verdicts_of(int goal, std::uint32_t seed, const std::ve
 
 TEST_CASE("Swapping replicas never changes a verdict", "[quorum-calculator][at-random]") {
   for (std::uint32_t seed = 1; seed <= 20; ++seed) {
-    for (int goal = 1; goal <= 3; ++goal) {
-      CAPTURE(seed, goal);
-      CHECK(verdicts_of(goal, seed, {1, 2, 3, 4, 5}) == verdicts_of(goal, seed, {5, 3, 2, 4, 1}));
-    }
+    CAPTURE(seed);
+    CHECK(verdicts_of(seed, {1, 2, 3, 4, 5}) == verdicts_of(seed, {5, 3, 2, 4, 1}));
   }
 }
 

@@ -299,16 +299,6 @@ TEST_CASE("A held write can be dropped, but not delayed or duplicated", "[quorum
   }
 }
 
-TEST_CASE("A stored link's goal starts from the quorums that it had", "[quorum-calculator]") {
-  const auto quorum_after = [](const char* moves) {
-    const auto session = play::open(*find_sim("quorum-calculator"),
-                                    phrase({"?n=3&w=2&r=2&link-version=0.12.0&do=", moves}));
-    return play::model_of<QuorumCalculator>(*session).quorum();
-  };
-  CHECK(quorum_after("goal-old-price@0") == distributed::Quorum{5, 3, 3});
-  CHECK(quorum_after("goal-survive@0") == distributed::Quorum{4, 3, 2});
-}
-
 TEST_CASE("No sentence spells out a name that an author can reword", "[quorum-calculator]") {
   for (const Text name : {texts::ann, texts::ben, texts::cleo, texts::dev}) {
     int uses = 0;

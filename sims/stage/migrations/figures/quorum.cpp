@@ -4,6 +4,33 @@
 #include "stage/migrations/rules.hpp"
 
 namespace microsims::migration {
+namespace {
+
+// N, W and R in the course of a link's moves.
+struct TrackedQuorum {
+  explicit TrackedQuorum(const StoredLink& link)
+      : n(link, "n", "5"), w(link, "w", "3"), r(link, "r", "3") {}
+
+  void follow(const Move& move) {
+    n.follow(move);
+    for (Tracked* size : {&w, &r}) {
+      size->follow(move);
+      if (size->number() > n.number()) size->set(n.text());
+    }
+  }
+
+  // Starting a goal was a move that started the cluster over, as any change of N does.
+  std::string moves_to_start_over() const {
+    return phrase(
+        {"n=", n.number() == 7 ? 6 : 7, ",n=", n.text(), ",w=", w.text(), ",r=", r.text()});
+  }
+
+  Tracked n;
+  Tracked w;
+  Tracked r;
+};
+
+}  // namespace
 
 void migrate_quorum(StoredLink& link) {
   bool has_crash = false;
@@ -42,9 +69,24 @@ void migrate_quorum_goals(StoredLink& link) {
   link.replace_move("goal-survive", "n=4,goal-survive,w=3,r=2");
 }
 
-// Starting a goal was a move.
 void migrate_quorum_tasks(StoredLink& link) {
-  link.retire("goal-*,leave-goal");
+  // One goal's first write was over at once, and during another, a change of N kept the crashes.
+  if (link.has_move("goal-old-price") || has_move_after(link, "goal-survive", "n"))
+    link.mark_as_differing();
+  TrackedQuorum quorum{link};
+  link.rewrite_moves([&quorum](const Move& move) {
+    quorum.follow(move);
+    if (move.is("goal-read-back")) return quorum.moves_to_start_over();
+    if (move.is("goal-old-price"))
+      return phrase({quorum.moves_to_start_over(), ",simulate-write,", move.command});
+    if (move.is("goal-survive")) {
+      quorum.w.set(quorum.n.text());
+      quorum.r.set("1");
+      return phrase({quorum.moves_to_start_over(), ",", move.command});
+    }
+    return move.is("leave-goal") ? std::string{} : move.command;
+  });
+  link.retire("goal-old-price,goal-survive");
 }
 
 }  // namespace microsims::migration
