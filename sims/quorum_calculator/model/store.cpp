@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "order/stable_sort.hpp"
+#include "random/distributions.hpp"
 
 namespace microsims::quorum_sim {
 
@@ -11,7 +12,9 @@ using distributed::simulation::seconds;
 
 namespace {
 
-constexpr distributed::TravelTime travel{.least = 0.5, .most = 0.9};
+// How long a prompt message takes, in seconds.
+constexpr double shortest_travel = 0.5;
+constexpr double longest_travel = 0.9;
 constexpr Store::Time pause_before_read = seconds(0.4);
 // How long a delayed write takes to where it is held, and from there to its replica.
 constexpr Store::Time first_part = seconds(1.2);
@@ -20,14 +23,13 @@ constexpr Store::Time between_releases = seconds(0.15);
 
 }  // namespace
 
-// Each request brings its own W or R.
-Store::Store(int replicas, distributed::Generator rng)
-    : client_(most_replicas, {replicas, 1, 1}, travel, rng) {
+Store::Store(int replicas, distributed::Generator rng) : rng_(rng), size_(replicas) {
   client_.record(true);
 }
 
 void Store::start_over(int replicas) {
-  client_.change({replicas, 1, 1});
+  client_.start_over();
+  size_ = replicas;
   waited_for_ = 0;
   write_.reset();
   forget_read();
@@ -40,6 +42,28 @@ void Store::set_up(int replica, bool up) {
   if (read_) read_->is_earlier = read_->over;
 }
 
+std::vector<int> Store::live() const {
+  return distributed::indexes_where<int>(size_, [this](int node) { return up(node); });
+}
+
+std::vector<int> Store::some_of(std::vector<int> nodes, int count) {
+  distributed::shuffle(rng_, nodes);
+  nodes.resize(static_cast<std::size_t>(count));
+  return nodes;
+}
+
+Store::Trips Store::trips_to(const std::vector<int>& nodes, Time sent) {
+  const auto travel = [this] {
+    return seconds(distributed::uniform_between(rng_, shortest_travel, longest_travel));
+  };
+  Trips trips;
+  for (const int node : nodes) {
+    const Time arrived = sent + travel();
+    trips.push_back({node, sent, arrived, arrived + travel()});
+  }
+  return trips;
+}
+
 std::vector<int> Store::missed() const {
   std::vector<int> nodes = live();
   std::erase_if(nodes, [this](int node) { return version(node) >= client_.confirmed(); });
@@ -49,10 +73,11 @@ std::vector<int> Store::missed() const {
 void Store::write(int needed, int quick_count) {
   release_all();
   finish();
-  const std::vector<int> nodes = client_.some_of(live(), client_.live());
-  const auto first_slow = nodes.begin() + std::min(quick_count, client_.live());
+  std::vector<int> nodes = live();
+  distributed::shuffle(rng_, nodes);
+  const auto first_slow = nodes.begin() + std::min(quick_count, static_cast<int>(nodes.size()));
   slow_.assign(first_slow, nodes.end());
-  Trips trips = client_.trips({nodes.begin(), first_slow}, now());
+  Trips trips = trips_to({nodes.begin(), first_slow}, now());
   const auto add_trip = [&](int node) {
     trips.push_back({node, now(), now() + last_part, now() + 2 * last_part});
   };
@@ -62,7 +87,7 @@ void Store::write(int needed, int quick_count) {
   }
   read_.reset();
   write_ = Request{.is_write = true, .needed = needed, .is_held = quick_count == 0};
-  client_.QuorumClient::write(needed, std::move(trips));
+  client_.write(needed, std::move(trips));
   client_.advance_to(now());
   for (const Trip& trip : write_trips()) {
     if (contains(slow_, trip.node)) client_.hold(trip.message);
@@ -74,7 +99,7 @@ void Store::write_and_read_past(int written, int needed) {
   write(written, written);
   std::vector<int> others = slow_;
   std::sort(others.begin(), others.end());
-  planned_ = client_.trips(client_.some_of(others, needed), client_.end() + pause_before_read);
+  planned_ = trips_to(some_of(others, needed), client_.end() + pause_before_read);
 }
 
 void Store::send_read(Trips trips) {
@@ -86,7 +111,7 @@ void Store::send_read(Trips trips) {
     read_->asked.push_back(trip.node);
     trip.sent = now();  // finish() sends a planned read early
   }
-  client_.QuorumClient::read(read_->needed, std::move(trips));
+  client_.read(read_->needed, std::move(trips));
   client_.advance_to(now());
 }
 
@@ -158,7 +183,7 @@ void Store::wait_for_slower_replica() {
 
 // Sends the read again, with other replicas in place of those that are down.
 void Store::ask_instead_of(int crashed) {
-  if (!read_ || read_->over || client_.live() < read_->needed) return;
+  if (!read_ || read_->over || std::ssize(live()) < read_->needed) return;
   const auto was_asked = [this](int node) { return contains(read_->asked, node); };
   if (!was_asked(crashed)) return;
   std::vector<int> nodes = live();

@@ -18,8 +18,9 @@
 #include <utility>
 #include <vector>
 
-#include "quorum/coordinator.hpp"
+#include "quorum/client.hpp"
 #include "quorum_calculator/model/outcome.hpp"
+#include "random/generator.hpp"
 
 namespace microsims::quorum_sim {
 
@@ -37,13 +38,13 @@ class Store {
   /// Resets to this many replicas, all at version 1, with nothing in flight.
   void start_over(int replicas);
 
-  int size() const { return client_.quorum().n; }
+  int size() const { return size_; }
   int version(int replica) const { return client_.replicas[replica].version; }
   /// The version in the replica's latest response to a read.
   int answered_version(int replica) const { return answered_versions_[replica]; }
   bool up(int replica) const { return client_.is_up(replica); }
   void set_up(int replica, bool up);
-  std::vector<int> live() const { return client_.up(); }
+  std::vector<int> live() const;
   /// The version of the last write; 1 before the first.
   int latest() const { return client_.latest(); }
   /// The W of the last acknowledged write, or 0 if there is none.
@@ -57,10 +58,10 @@ class Store {
   /// Writes, pauses, and then reads from other replicas. Both sets must fit in live().
   void write_and_read_past(int written, int needed);
   // These require settled(), and enough replicas that are up.
-  void read_from(const std::vector<int>& replicas) { send_read(client_.trips(replicas, now())); }
-  void read(int needed) { read_from(client_.some_of(live(), needed)); }
+  void read_from(const std::vector<int>& replicas) { send_read(trips_to(replicas, now())); }
+  void read(int needed) { read_from(some_of(live(), needed)); }
   /// Reads only from replicas in missed(), which must have at least `needed`.
-  void read_past(int needed) { read_from(client_.some_of(missed(), needed)); }
+  void read_past(int needed) { read_from(some_of(missed(), needed)); }
   /// Reads from the replicas with the oldest versions, preferring high numbers in a tie.
   void read_oldest(int needed);
   void forget_read();
@@ -99,6 +100,10 @@ class Store {
  private:
   using Trips = std::vector<distributed::Trip>;
 
+  /// `count` of the nodes, chosen at random and in random order.
+  std::vector<int> some_of(std::vector<int> nodes, int count);
+  /// A prompt round trip to each of the nodes.
+  Trips trips_to(const std::vector<int>& nodes, Time sent);
   const Trips& write_trips() const;
   void send_read(Trips trips);
   void wait_for_slower_replica();
@@ -107,7 +112,9 @@ class Store {
   void update(std::optional<Request>& shown, const distributed::Request* request);
   void observe();
 
-  distributed::Coordinator client_;
+  distributed::QuorumClient client_{most_replicas};
+  distributed::Generator rng_;
+  int size_;
   std::vector<int> answered_versions_ = std::vector<int>(most_replicas, 1);
   std::vector<int> slow_;  // the replicas whose messages the last write began by holding
   int waited_for_ = 0;
