@@ -136,7 +136,10 @@ Status survive_goal(const Attempt& attempt, const QuorumCalculator& model) {
     return lost(texts::survive_no_write, {{"up", up}, {"w", w}});
   if (attempt.count("read-refused") > 0)
     return lost(texts::survive_no_read, {{"up", up}, {"r", r}});
-  return attempt.count("fresh-read") > 0 ? won(texts::survive_result) : Status{};
+  if (attempt.count("fresh-read") == 0) return {};
+  if (outcome.has_needless_replicas())
+    return lost(texts::survive_too_many, {{"dev", texts::dev}, {"n", n}});
+  return won(texts::survive_result);
 }
 
 Status resize_goal(const Attempt& attempt, const QuorumCalculator& model) {
@@ -153,11 +156,13 @@ Status resize_goal(const Attempt& attempt, const QuorumCalculator& model) {
 Status rewind_goal(const Attempt&, const QuorumCalculator& model) {
   const Outcome& outcome = model.outcome();
   const std::vector<Sale>& sales = outcome.journal.sales;
-  if (sales.size() == 2 && sales[1].went_back()) return won(texts::rewind_result);
-  if (outcome.last_write->succeeded) return lost(texts::rewind_finished);
+  if (sales.size() == 2 && sales[1].went_back())
+    return won(texts::rewind_result, {{"ann", texts::ann}, {"ben", texts::ben}});
+  if (outcome.last_write->succeeded) return lost(texts::rewind_finished, {{"ben", texts::ben}});
   if (sales.empty()) return {};
-  if (sales[0].version == 1) return lost(texts::rewind_first_old);
-  return sales.size() == 2 ? lost(texts::rewind_second_new) : note(texts::rewind_first_new);
+  if (sales[0].version == 1) return lost(texts::rewind_first_old, {{"ann", texts::ann}});
+  if (sales.size() == 2) return lost(texts::rewind_second_new, {{"ben", texts::ben}});
+  return note(texts::rewind_first_new, {{"ann", texts::ann}, {"ben", texts::ben}});
 }
 
 }  // namespace
@@ -204,10 +209,9 @@ const tasks::Story& story() {
                  .goal = goal<failed_goal>,
                  .solution = "simulate-write ... +1200 ask-1 +400 ask-5 ..."}},
       .puzzles = {{.texts = texts::tasks::survive(),
-                   .settings = "n=3&w=2&r=2",
+                   .settings = "n=3&w=2&r=2&largest-n=9",
                    .controls = "n,w,r",
-                   .shows = show(Layout::cafe, Part::prices, Part::steppers),
-                   .shows_once_won = parts(Part::bars),
+                   .shows = show(Layout::design, Part::prices, Part::bars, Part::steppers),
                    .goal = goal<survive_goal>,
                    .solution = "n=7 +500 w=4 +500 r=4 +700",
                    .attack = [](const QuorumCalculator& model) { return attack_design(model); },
@@ -225,7 +229,7 @@ const tasks::Story& story() {
                    .settings = "n=3&w=2&r=2",
                    .start = "send-write ...",
                    .controls = "deliver-*,ask-*",
-                   .shows = show(Layout::cafe, Part::prices, Part::bars, Part::two_receipts),
+                   .shows = show(Layout::two_customers, Part::prices),
                    .goal = goal<rewind_goal>,
                    .solution = "deliver-1 ... ask-1 +400 ask-2 ... +1200 ask-2 +400 ask-3 ...",
                    .budget = {"fresh-read,stale-read", 2},
@@ -235,7 +239,12 @@ const tasks::Story& story() {
       .fill =
           [](Text sentence, const QuorumCalculator& model) {
             const auto& [n, w, r] = model.quorum();
-            return fill(sentence, {{"dev", texts::dev}, {"n", n}, {"w", w}, {"r", r}});
+            return fill(sentence, {{"ann", texts::ann},
+                                   {"ben", texts::ben},
+                                   {"dev", texts::dev},
+                                   {"n", n},
+                                   {"w", w},
+                                   {"r", r}});
           },
       .unrelated_controls = "latency,node-availability,quorum-kind",
       .drawn_controls = "n,w,r,simulate-write"};

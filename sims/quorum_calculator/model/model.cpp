@@ -35,19 +35,18 @@ void QuorumCalculator::declare() {
   declare_requests();
   declare_requests_by_hand();
   declare_experiments();
+  declare_largest_n();
   declare_crashes();
 }
 
 void QuorumCalculator::declare_quorum() {
-  const auto fit_quorums = [this] {
-    auto& [n, w, r] = settings_.quorum;
-    w = std::min(w, n);
-    r = std::min(r, n);
-  };
-  controls_.slider("n", texts::n, settings_.quorum.n, {3, most_replicas, 1})
+  controls_.slider("n", texts::n, settings_.quorum.n, {})
       .shown(Shown::main)
       .effect(Effect::resets_scene)
-      .on_change(fit_quorums);
+      .on_change([this] { fit_quorum(); })
+      .range = [this] {
+    return Range{3, static_cast<double>(settings_.largest_n), 1};
+  };
   const auto declare_size = [this](const char* id, Text label, int& size) {
     controls_.slider(id, label, size, {})
         .shown(Shown::main)
@@ -144,6 +143,16 @@ void QuorumCalculator::declare_experiments() {
       .in_experiment(texts::ask_sloppy);
 }
 
+// It comes after N, so that a page always opens with an N that the specification allows.
+void QuorumCalculator::declare_largest_n() {
+  controls_
+      .slider("largest-n", texts::largest_n, settings_.largest_n,
+              {static_cast<double>(Settings{}.largest_n), most_replicas, 1})
+      .shown(Shown::never)
+      .effect(Effect::resets_scene)
+      .on_change([this] { fit_quorum(); });
+}
+
 void QuorumCalculator::declare_crashes() {
   for (int node = 0; node < most_replicas; ++node) {
     controls_
@@ -155,6 +164,13 @@ void QuorumCalculator::declare_crashes() {
         .in_scene(MarkKind::cut, MarkKind::heal)
         .when([this, node] { return node < quorum().n; }, texts::no_such_node);
   }
+}
+
+void QuorumCalculator::fit_quorum() {
+  auto& [n, w, r] = settings_.quorum;
+  n = std::min(n, settings_.largest_n);
+  w = std::min(w, n);
+  r = std::min(r, n);
 }
 
 void QuorumCalculator::forget_picks() {

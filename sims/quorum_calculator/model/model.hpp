@@ -22,6 +22,7 @@ namespace microsims::quorum_sim {
 
 struct Settings {
   distributed::Quorum quorum{5, 3, 3};
+  int largest_n = 7;  // as specified; a puzzle offers more
 
   // These affect only the experiments.
   distributed::LatencyProfile latency = distributed::LatencyProfile::lnkd_ssd;
@@ -70,8 +71,10 @@ class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
   void declare_requests();
   void declare_requests_by_hand();
   void declare_experiments();
+  void declare_largest_n();
   void declare_crashes();
 
+  void fit_quorum();
   void forget_picks();
   void change_quorum();
   void set_down(int node, bool is_down);

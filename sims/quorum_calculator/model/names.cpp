@@ -7,9 +7,8 @@
 namespace microsims::quorum_sim {
 
 std::string price_of(int version) {
-  constexpr int first_prices[] = {4, 5, 3};
-  int dollars = version % 2 == 0 ? version + 3 : version + 1;
-  if (version >= 1 && version <= 3) dollars = first_prices[version - 1];
+  int dollars = version + 3;
+  if (version > 2) dollars = version % 2 == 0 ? version + 4 : version + 6;
   return fill(texts::price, {{"dollars", dollars}});
 }
 

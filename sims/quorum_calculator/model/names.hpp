@@ -12,8 +12,8 @@ namespace microsims::quorum_sim {
 
 namespace texts = quorum_calculator_texts;
 
-/// The price that a version stores, such as "$4". Prices rise and fall in turn, so that the newest
-/// isn't always the highest, and none comes twice.
+/// The price that a version stores: $4, $5, $9, $8, $11, $10 and so on. Prices rise and fall in turn, so
+/// that the newest isn't always the highest. None comes twice, or equals its version's number.
 std::string price_of(int version);
 /// Lists zero-based replicas by their numbers on screen: "1, 3 and 4".
 std::string node_numbers(std::vector<int> nodes);

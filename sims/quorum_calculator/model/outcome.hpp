@@ -139,6 +139,8 @@ struct Outcome {
     const bool is_reading = !journal.picked.empty() || read == Progress::waiting;
     return write == Progress::succeeded && (is_reading || has_current_read());
   }
+  /// Whether fewer replicas could have quorums that overlap and survive this many crashes.
+  bool has_needless_replicas() const { return quorum.n > 2 * down + 1; }
   bool has_write_failed() const { return write == Progress::failed; }
   bool has_read_failed() const { return read == Progress::failed || read == Progress::rejected; }
   /// The zero-based numbers of the replicas for which `is_wanted` is true.

@@ -31,7 +31,7 @@ class Store {
   using Kind = distributed::QuorumClient::Kind;
 
   /// Replicas are counted from 0, and the clients' node comes after this many.
-  static constexpr int most_replicas = 7;
+  static constexpr int most_replicas = 9;
 
   Store(int replicas, distributed::Generator rng);
 

@@ -1,5 +1,8 @@
 // The story's scene: Dev writes a price, and his customers pay what their reads return.
 
+#include <algorithm>
+#include <optional>
+
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/view/parts.hpp"
 
@@ -8,55 +11,90 @@ namespace {
 
 using namespace cast;
 
+// Dev's ticket and the replicas.
+struct OfficePlan {
+  float ticket_top, shelf_y, radius;
+  int fewest_seats = 5;
+  std::optional<Side> deliver_side{};
+};
+
 // The bottom of the board, which the quorums share with the receipts.
 struct CheckoutPlan {
-  float quorums_width, first_x, second_x = 0;
+  float quorums_width = 0;
+  float receipts_top, first_x, second_x = 0;
   float customer_height = 0;  // 0 leaves the customers out
   Size caption = Size::label;
   Placement stamp{Side::below, -1};
   float footer_ems = 1;
 };
 
-struct CafePlan {
-  // Dev's ticket and the replicas, with customers below them and without.
-  struct Office {
-    float ticket_top, shelf_y, radius;
-  } above_customers, alone;
-  float ticket_width, dev_height, speech_width;
-  float receipts_top, receipt_width;
-  float quorums_top, caption_ems;
-  CheckoutPlan one_receipt, two_receipts;
+struct LayoutPlan {
+  OfficePlan office;
+  std::optional<CheckoutPlan> checkout{};
 };
+
+struct CafePlan {
+  float ticket_width, dev_height, speech_width;
+  float receipt_width;
+  float quorums_top, caption_ems;
+  LayoutPlan office, cafe, design, two_customers;
+};
+constexpr OfficePlan wide_office{.ticket_top = 4, .shelf_y = 256, .radius = 57};
 constexpr CafePlan wide_cafe{
-    .above_customers = {.ticket_top = 4, .shelf_y = 256, .radius = 57},
-    .alone = {.ticket_top = 58, .shelf_y = 364, .radius = 72},
     .ticket_width = 150,
     .dev_height = 96,
     .speech_width = 240,
-    .receipts_top = 426,
     .receipt_width = 144,
     .quorums_top = 402,
     .caption_ems = 1.7f,
-    .one_receipt = {.quorums_width = 470,
-                    .first_x = 760,
-                    .customer_height = 142,
-                    .caption = Size::subhead,
-                    .stamp = {Side::left, -1.3f, Flush::end},
-                    .footer_ems = 0.4f},
-    .two_receipts = {
-        .quorums_width = 479, .first_x = 588, .second_x = 826, .customer_height = 142}};
+    .office = {{.ticket_top = 40, .shelf_y = 384, .radius = 72, .deliver_side = Side::above}},
+    .cafe = {wide_office, CheckoutPlan{.quorums_width = 470,
+                                       .receipts_top = 426,
+                                       .first_x = 760,
+                                       .customer_height = 142,
+                                       .caption = Size::subhead,
+                                       .stamp = {Side::left, -1.3f, Flush::end},
+                                       .footer_ems = 0.4f}},
+    .design = {wide_office, CheckoutPlan{.quorums_width = 640,
+                                         .receipts_top = 426,
+                                         .first_x = 800,
+                                         .customer_height = 142,
+                                         .caption = Size::subhead}},
+    .two_customers = {
+        {.ticket_top = 4,
+         .shelf_y = 262,
+         .radius = 62,
+         .fewest_seats = 3,
+         .deliver_side = Side::right},
+        CheckoutPlan{
+            .receipts_top = 430, .first_x = 290, .second_x = 740, .customer_height = 136}}};
+constexpr OfficePlan narrow_office{.ticket_top = 4, .shelf_y = 163, .radius = 31};
 constexpr CafePlan narrow_cafe{
-    .above_customers = {.ticket_top = 4, .shelf_y = 163, .radius = 31},
-    .alone = {.ticket_top = 69, .shelf_y = 260, .radius = 34},
     .ticket_width = 92,
     .dev_height = 64,
     .speech_width = 76,
-    .receipts_top = 282,
     .receipt_width = 88,
     .quorums_top = 270,
     .caption_ems = 2.7f,
-    .one_receipt = {.quorums_width = 218, .first_x = 284, .customer_height = 104},
-    .two_receipts = {.quorums_width = 155, .first_x = 222, .second_x = 334}};
+    .office = {{.ticket_top = 55, .shelf_y = 275, .radius = 34, .deliver_side = Side::above}},
+    .cafe = {narrow_office, CheckoutPlan{.quorums_width = 218,
+                                         .receipts_top = 282,
+                                         .first_x = 284,
+                                         .customer_height = 104}},
+    .design = {narrow_office,
+               CheckoutPlan{.quorums_width = 280, .receipts_top = 282, .first_x = 340}},
+    .two_customers = {{.ticket_top = 4,
+                       .shelf_y = 204,
+                       .radius = 33,
+                       .fewest_seats = 3,
+                       .deliver_side = Side::above},
+                      CheckoutPlan{.receipts_top = 314, .first_x = 140, .second_x = 338}}};
+
+const LayoutPlan& layout_in(const Board& board, const CafePlan& plan) {
+  if (board.has_layout(Layout::office)) return plan.office;
+  if (board.has_layout(Layout::design)) return plan.design;
+  return board.has_layout(Layout::two_customers) ? plan.two_customers : plan.cafe;
+}
 
 // How far Dev's write has come, beside his ticket.
 void draw_progress(Board& board, const Outcome& outcome, const Box& ticket) {
@@ -85,14 +123,21 @@ void draw_progress(Board& board, const Outcome& outcome, const Box& ticket) {
                Color::good);
 }
 
-Text complaint_of_dev(const Outcome& outcome) {
+// Whether a design has served a fresh read despite its crashes, and fewer replicas could have too.
+bool is_oversized(const Board& board, const Outcome& outcome) {
+  return board.has_layout(Layout::design) && outcome.sale && !outcome.sale->is_stale &&
+         outcome.has_needless_replicas();
+}
+
+Text complaint_of_dev(const Board& board, const Outcome& outcome) {
   if (!outcome.sale) return {};
   if (outcome.sale->is_stale) return texts::dev_changed;
+  if (is_oversized(board, outcome)) return texts::dev_overpays;
   return outcome.has_write_failed() ? texts::dev_failed : Text{};
 }
 
-Mood mood_of_dev(const Outcome& outcome) {
-  if (outcome.has_write_failed() || !complaint_of_dev(outcome).empty()) return Mood::wronged;
+Mood mood_of_dev(const Outcome& outcome, Text complaint) {
+  if (outcome.has_write_failed() || !complaint.empty()) return Mood::wronged;
   return outcome.write == Progress::waiting ? Mood::waiting : Mood::calm;
 }
 
@@ -109,7 +154,7 @@ Box draw_office(Board& board, const Outcome& outcome, const CafePlan& plan, floa
                                         .color = Color::write});
   draw_progress(board, outcome, ticket);
 
-  const Text complaint = complaint_of_dev(outcome);
+  const Text complaint = complaint_of_dev(board, outcome);
   const Chip send{fill(texts::write_price, {{"price", price_of(next)}}),
                   {{"simulate-write", {}}},
                   Color::write};
@@ -118,11 +163,12 @@ Box draw_office(Board& board, const Outcome& outcome, const CafePlan& plan, floa
       board, {.who = Who::dev,
               .feet = {ticket.x - 0.43f * plan.dev_height, top + plan.dev_height},
               .height = plan.dev_height,
-              .mood = mood_of_dev(outcome),
+              .mood = mood_of_dev(outcome, complaint),
               .is_bust = true,
               .chips = {can_send ? std::vector{send} : std::vector<Chip>{}, Side::left}});
   if (!complaint.empty()) {
-    draw_bubble(board, left_of(dev.bounds, 0.8f, Flush::end), fill(complaint, {{"price", price}}),
+    draw_bubble(board, left_of(dev.bounds, 0.8f, Flush::end),
+                fill(complaint, {{"price", price}, {"n", outcome.quorum.n}}),
                 {dev.bounds.x - 0.1f * board.em(), dev.mouth.y}, plan.speech_width);
   }
   return ticket;
@@ -143,30 +189,56 @@ Receipt receipt_for(const Sale* sale, const Outcome& outcome) {
   return {Color::read, {}, Mood::pleased};
 }
 
-// A customer and their receipt, which is blank until `sale` has happened.
+// A customer's turn at the checkout. Their receipt is blank until `sale` has happened.
+struct Turn {
+  std::size_t customer;
+  const Sale* sale = nullptr;
+};
+
+// The price that each of the first two customers is meant to pay: the new one, and then the old one.
+void draw_aim(Board& board, const Outcome& outcome, const Turn& turn, const Box& receipt) {
+  if (turn.customer > 1) return;
+  const int version = turn.customer == 0 ? 2 : 1;
+  const bool is_out_of_reach = !turn.sale && version == 1 && outcome.write == Progress::succeeded;
+  Color color = is_out_of_reach ? Color::bad : Color::idle;
+  if (turn.sale) color = turn.sale->version == version ? Color::good : Color::bad;
+  const Box tag =
+      draw_tag(board, left_of(receipt), fill(texts::aim, {{"price", price_of(version)}}), color,
+               board.pick(0.f, 4.6f * board.em()));
+  if (color != Color::idle)
+    draw_badge(board, verdict_icon(color), above(tag, -0.2f), 0.7f * board.em(), color);
+  if (is_out_of_reach && !outcome.last_read) {
+    draw_label(board, above(receipt, 0.3f, Flush::end),
+               fill(texts::every_read_finds, {{"price", price_of(outcome.latest_version)}}),
+               Color::bad);
+  }
+}
+
 void draw_checkout(Board& board, const Outcome& outcome, const CafePlan& plan,
-                   const CheckoutPlan& checkout, float x, const Sale* sale) {
-  const std::size_t customer = (sale ? sale->customer : outcome.journal.customers) % 3;
+                   const CheckoutPlan& checkout, float x, const Turn& turn) {
+  const Sale* sale = turn.sale;
   const Receipt look = receipt_for(sale, outcome);
-  const Box receipt = draw_paper(
-      board, {.top = {x, plan.receipts_top},
-              .width = plan.receipt_width,
-              .title = fill(sale ? texts::paid : texts::pays, {{"name", customer_name(customer)}}),
-              .value = sale ? price_of(sale->version) : "?",
-              .color = look.color,
-              .footer = checkout.footer_ems * board.em()});
+  const Box receipt = draw_paper(board, {.top = {x, checkout.receipts_top},
+                                         .width = plan.receipt_width,
+                                         .title = fill(sale ? texts::paid : texts::pays,
+                                                       {{"name", customer_name(turn.customer)}}),
+                                         .value = sale ? price_of(sale->version) : "?",
+                                         .color = look.color,
+                                         .footer = checkout.footer_ems * board.em()});
   if (!look.stamp.empty()) draw_stamp(board, checkout.stamp(receipt), look.stamp);
-  if (!sale && !outcome.journal.picked.empty()) {
+  const bool is_next = turn.customer == outcome.journal.customers;
+  if (is_next && !outcome.journal.picked.empty()) {
     draw_tag(board, below(receipt, -0.6f),
              fill(texts::count_picked,
                   {{"count", outcome.journal.picked.size()}, {"r", outcome.quorum.r}}),
              Color::read);
   }
+  if (board.has_layout(Layout::two_customers)) draw_aim(board, outcome, turn, receipt);
 
   if (checkout.customer_height == 0) return;
-  draw_person(board, {.who = static_cast<Who>(customer),
+  draw_person(board, {.who = static_cast<Who>(turn.customer % 3),
                       .feet = {x + plan.receipt_width / 2 + 0.325f * checkout.customer_height,
-                               plan.receipts_top + 6 * board.em()},
+                               checkout.receipts_top + 6 * board.em()},
                       .height = checkout.customer_height,
                       .mood = look.mood,
                       .faces_left = true});
@@ -175,9 +247,11 @@ void draw_checkout(Board& board, const Outcome& outcome, const CafePlan& plan,
 // The receipts. Returns the x of the one that the next read is for, or the last read was.
 float draw_checkouts(Board& board, const Outcome& outcome, const CafePlan& plan,
                      const CheckoutPlan& checkout) {
-  if (!board.shows(Part::two_receipts)) {
-    draw_checkout(board, outcome, plan, checkout, checkout.first_x,
-                  outcome.sale ? &*outcome.sale : nullptr);
+  const std::size_t next_customer = outcome.journal.customers;
+  if (!board.has_layout(Layout::two_customers)) {
+    draw_checkout(
+        board, outcome, plan, checkout, checkout.first_x,
+        outcome.sale ? Turn{outcome.sale->customer, &*outcome.sale} : Turn{next_customer});
     return checkout.first_x;
   }
   // The last two receipts stay until the next read begins.
@@ -185,11 +259,43 @@ float draw_checkouts(Board& board, const Outcome& outcome, const CafePlan& plan,
   const bool is_reading = !outcome.sale && (!outcome.journal.picked.empty() || outcome.last_read);
   const std::size_t current = sales.size() - (is_reading || sales.empty() ? 0 : 1);
   const std::size_t second = std::max<std::size_t>(current, 1);
-  const auto sale = [&](std::size_t i) { return i < sales.size() ? &sales[i] : nullptr; };
-  draw_checkout(board, outcome, plan, checkout, checkout.first_x, sale(second - 1));
-  if (!sales.empty())
-    draw_checkout(board, outcome, plan, checkout, checkout.second_x, sale(second));
+  const auto turn = [&](std::size_t i) {
+    return i < sales.size() ? Turn{sales[i].customer, &sales[i]}
+                            : Turn{next_customer + i - sales.size()};
+  };
+  draw_checkout(board, outcome, plan, checkout, checkout.first_x, turn(second - 1));
+  draw_checkout(board, outcome, plan, checkout, checkout.second_x, turn(second));
   return current == 0 ? checkout.first_x : checkout.second_x;
+}
+
+struct Caption {
+  std::string words{};
+  Color color = Color::bad;
+};
+
+Caption caption_of_overlap(const Outcome& outcome) {
+  const distributed::Quorum& quorum = outcome.quorum;
+  return {fill(quorum.consistent() ? texts::least_overlap : texts::no_overlap,
+               {{"sum", quorum.w + quorum.r}}),
+          verdict_color(outcome)};
+}
+
+// Empty until the design has been put to the test.
+Caption caption_of_design(const Board& board, const Outcome& outcome) {
+  if (outcome.has_write_failed())
+    return {fill(texts::short_for_write, {{"up", outcome.up}, {"w", outcome.quorum.w}})};
+  if (outcome.has_read_failed())
+    return {fill(texts::short_for_read, {{"up", outcome.up}, {"r", outcome.quorum.r}})};
+  if (is_oversized(board, outcome)) return {texts::fewer_would_do};
+  return outcome.sale ? caption_of_overlap(outcome) : Caption{};
+}
+
+Caption caption_of_rule(const Board& board, const Outcome& outcome) {
+  if (board.has_layout(Layout::design)) return caption_of_design(board, outcome);
+  if (board.shows(Part::guarantee)) return {guarantee_text(outcome.quorum), verdict_color(outcome)};
+  const auto& write = outcome.last_write;
+  if (write && !write->succeeded) return {texts::no_write_quorum, Color::write};
+  return caption_of_overlap(outcome);
 }
 
 // W, N and R, and what they guarantee.
@@ -197,41 +303,43 @@ void draw_rule(Board& board, const Outcome& outcome, const CafePlan& plan,
                const CheckoutPlan& checkout) {
   Box area{0.4f * board.em(), plan.quorums_top, checkout.quorums_width,
            board.bounds().height - plan.quorums_top};
-  const Box caption = cut_bottom(area, plan.caption_ems * board.em());
+  const Box footer = cut_bottom(area, plan.caption_ems * board.em());
   draw_quorums(board, outcome, area);
-  if (!board.shows(Part::bars)) return;
-
-  const distributed::Quorum& quorum = outcome.quorum;
-  const auto& write = outcome.last_write;
-  const bool is_unfinished = write && !write->succeeded;
-  const Color color = is_unfinished ? Color::write : verdict_color(outcome);
-  std::string words = fill(quorum.consistent() ? texts::least_overlap : texts::no_overlap,
-                           {{"sum", quorum.w + quorum.r}});
-  if (is_unfinished) words = texts::no_write_quorum.view();
-  if (board.shows(Part::guarantee)) words = guarantee_text(quorum);
-  draw_text(board, inside(caption, Side::below, 0.2f, Flush::start), words, color,
+  const Caption caption = caption_of_rule(board, outcome);
+  draw_text(board, inside(footer, Side::below, 0.2f, Flush::start), caption.words, caption.color,
             {checkout.caption});
+}
+
+// The rule in a corner, for a scene without bars.
+void draw_formula(Board& board, const Outcome& outcome) {
+  const auto [n, w, r] = outcome.quorum;
+  const char* sign = outcome.quorum.consistent() ? " > " : " ≤ ";
+  const Box rule = draw_text(
+      board, inside(board.bounds().inset_by(0.4f * board.em()), Side::above, 0.4f, Flush::start),
+      phrase({"W + R", sign, "N"}), verdict_color(outcome),
+      {board.pick(Size::heading, Size::label)});
+  draw_note(board, below(rule, 0.1f), phrase({w, " + ", r, sign, n}));
 }
 
 }  // namespace
 
 void draw_cafe(Board& board, const QuorumCalculator& model, const Outcome& outcome) {
   const CafePlan& plan = board.pick(wide_cafe, narrow_cafe);
-  const CheckoutPlan& checkout =
-      board.shows(Part::two_receipts) ? plan.two_receipts : plan.one_receipt;
-  const bool has_customers = board.has_layout(Layout::cafe);
-  const CafePlan::Office& office = has_customers ? plan.above_customers : plan.alone;
-  if (board.shows(Part::bars) || board.shows(Part::steppers))
-    draw_rule(board, outcome, plan, checkout);
-  const Point reader =
-      has_customers ? Point{draw_checkouts(board, outcome, plan, checkout), plan.receipts_top - 2}
-                    : Point{board.bounds().bottom_middle()};
+  const auto& [office, checkout] = layout_in(board, plan);
+  Point reader = board.bounds().bottom_middle();
+  if (checkout) {
+    if (board.shows(Part::bars)) draw_rule(board, outcome, plan, *checkout);
+    reader = {draw_checkouts(board, outcome, plan, *checkout), checkout->receipts_top - 2};
+  }
+  if (board.has_layout(Layout::two_customers)) draw_formula(board, outcome);
   const Box ticket = draw_office(board, outcome, plan, office.ticket_top);
   draw_replicas(board, model, outcome,
                 {.writer = ticket.bottom_middle(),
                  .reader = reader,
                  .y = office.shelf_y,
-                 .radius = office.radius});
+                 .radius = office.radius,
+                 .fewest_seats = office.fewest_seats,
+                 .deliver_side = office.deliver_side});
 }
 
 }  // namespace microsims::quorum_sim

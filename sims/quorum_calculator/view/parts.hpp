@@ -1,6 +1,8 @@
 #pragma once
 // What the figure (view.cpp) and the story's café (cafe.cpp) are made of.
 
+#include <optional>
+
 #include "quorum_calculator/model/model.hpp"
 #include "stage/cast/cast.hpp"
 
@@ -10,14 +12,17 @@ namespace microsims::quorum_sim {
 struct Shelf {
   cast::Point writer, reader;
   float y, radius;
+  int fewest_seats = 5;  // a shorter row is spaced like one of this many
+  /// Where a waiting write has its Deliver chip, if there is room. The figure has none.
+  std::optional<cast::Side> deliver_side{};
 };
 
 /// The replicas, their wires and the messages on them.
 void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Outcome& outcome,
                    const Shelf& shelf);
 
-/// A row each for W, N and R. Once the scene has both quorums, their columns are its replicas. Otherwise,
-/// they are bars at opposite ends, which shows the least that the quorums can overlap.
+/// A row each for W, N and R. After a write, their columns are the scene's replicas. Otherwise, the quorums
+/// are bars at opposite ends, which shows the least that they can overlap and the crashes that they can take.
 void draw_quorums(cast::Board& board, const Outcome& outcome, Box box);
 
 /// A rejected read takes the place of the one before it, which is then no longer drawn.

@@ -21,7 +21,8 @@ struct Replicas {
 
   std::vector<DelayedWrite> delayed = model.store().delayed_writes();
   int count = outcome.quorum.n;
-  float pitch = 0.94f * board.bounds().width / static_cast<float>(std::max(count, 5));
+  float pitch =
+      0.94f * board.bounds().width / static_cast<float>(std::max(count, shelf.fewest_seats));
   bool is_figure = board.has_layout(Layout::calculator);
   float radius = std::min(shelf.radius, (is_figure ? 0.41f : 0.46f) * pitch);
   Seats seats = row(count, {shelf.writer.x, shelf.y}, pitch);
@@ -59,26 +60,33 @@ struct Replicas {
                {mixed(board.theme().region, board.hue(color_of(node)).fill, 0.28f)});
   }
 
+  struct Reason {
+    Text words{};
+    Color color = Color::bad;
+  };
+
   // This replica's part in what the last read returned, if it had one.
-  Text reason_at(int node, const Sale& sale) const {
-    if (color_of(node) == Color::good) return texts::in_both;
-    if (!has_write(node)) return {};
-    if (!is_figure && outcome.verdict == Verdict::unacknowledged && outcome.has_write_failed() &&
-        is_asked(node))
-      return texts::not_rolled_back;
-    if (!sale.went_back() || sale.is_stale) return {};
-    return is_figure ? texts::not_asked : texts::not_read;
+  Reason reason_at(int node, const Sale& sale) const {
+    if (color_of(node) == Color::good) return {texts::in_both, Color::good};
+    if (!has_write(node) || sale.is_stale) return {};
+    if (is_figure) return {sale.went_back() ? texts::not_asked : Text{}};
+    if (outcome.verdict == Verdict::unacknowledged) {
+      if (!is_asked(node)) return {};
+      if (outcome.has_write_failed()) return {texts::not_rolled_back};
+      return {texts::newest_wins, Color::read};
+    }
+    return {sale.version < replica(node).version ? texts::not_read : Text{}};
   }
 
   void draw_reasons() const {
     const std::optional<Sale>& sale = outcome.sale;
     int labels_left = is_figure ? count : 1;
     for (int node = 0; sale && node < count; ++node) {
-      const bool is_shared = color_of(node) == Color::good;
-      const Text reason = reason_at(node, *sale);
-      if (reason.empty()) continue;
+      const Reason reason = reason_at(node, *sale);
+      if (reason.words.empty()) continue;
+      const bool is_shared = reason.color == Color::good;
       // A check mark stands in for a label that has no room, or that the story has shown already.
-      const std::string words = fill(reason, {{"name", customer_name(sale->customer)}});
+      const std::string words = fill(reason.words, {{"name", customer_name(sale->customer)}});
       const Anchor place = above(box_around(seats[node], radius), is_shared ? 1.25f : 0.7f);
       const bool fits = board.fits(words, pitch - 0.6f * board.em(), {.width = 1});
       if (is_shared && (!fits || labels_left == 0)) {
@@ -86,8 +94,7 @@ struct Replicas {
                    Color::good);
         continue;
       }
-      draw_label(board, place, words, is_shared ? Color::good : Color::bad,
-                 is_shared ? pitch - board.em() : 1.05f * pitch);
+      draw_label(board, place, words, reason.color, is_shared ? pitch - board.em() : 1.05f * pitch);
       if (!is_shared) return;
       --labels_left;
     }
@@ -95,8 +102,7 @@ struct Replicas {
 
   void draw_wires() const {
     const bool is_unread_figure = is_figure && !outcome.last_read;
-    const bool is_write_past =
-        is_earlier(outcome.last_write) || (board.has_layout(Layout::cafe) && outcome.last_read);
+    const bool is_write_past = is_earlier(outcome.last_write) || (!is_figure && outcome.last_read);
     for (int node = 0; node < count; ++node) {
       const bool is_held_up = !replica(node).is_up || replica(node).is_awaiting_write;
       if (!has_write(node)) draw_idle_wire(board, write_route(node), is_held_up);
@@ -216,13 +222,13 @@ struct Replicas {
     return is_behind ? Health::behind : Health::up;
   }
 
-  // The narrow board's tokens are too small for a third line, so the version goes on the rim.
-  void draw_version_on_rim(int node, std::string_view version) const {
-    const Point size = board.measure(version) + Point{0.9f * board.em(), 0};
+  // The narrow board's tokens are too small for a third line, so the last one goes on the rim.
+  void draw_on_rim(int node, std::string_view words) const {
+    const Point size = board.measure(words) + Point{0.9f * board.em(), 0};
     const Box box = Box::around(seats[node] + Point{0, radius + 1}, size.x, size.y);
     const Pen::Scope piece = board.piece(box, color_of(node));
     board.box(box, box.height / 2, {board.theme().region, board.hue(color_of(node)).edge, 1.5f});
-    board.text(box.center(), version);
+    board.text(box.center(), words);
   }
 
   void draw_replica(int node, int reached) const {
@@ -239,7 +245,14 @@ struct Replicas {
                                           .color = color_of(node),
                                           .health = health_of(node)});
     draw_actions(node, token, reached);
-    if (is_compact && has_price && replica(node).is_up) draw_version_on_rim(node, version);
+    if (!is_compact || !has_price || !replica(node).is_up) return;
+    // The smallest token holds only its number.
+    draw_on_rim(node, radius < 1.5f * board.em() ? price_of(replica(node).version) : version);
+  }
+
+  // In the tightest row, envelopes are drawn small and without a price.
+  std::string envelope_label(int version) const {
+    return 3 * board.em() < pitch ? price_of(version) : "";
   }
 
   void draw_waiting_write(int node, int version, Command drop) const {
@@ -253,7 +266,9 @@ struct Replicas {
     const Box envelope = draw_waiting_envelope(
         board,
         {.at = at,
-         .label = price,
+         .label = envelope_label(version),
+         // Gray says that it isn't the reader's to deliver.
+         .color = board.offers(deliver) ? Color::write : Color::idle,
          .destination = seats[node],
          .deliver = {deliver, fill(texts::deliver_price, {{"price", price}, {"number", node + 1}})},
          .drop = {std::move(drop), fill(texts::drop_write, {{"number", node + 1}})},
@@ -262,6 +277,12 @@ struct Replicas {
     if (has_room(texts::delayed) && (board.canvas().hides_chips || !board.allows(deliver)) &&
         outcome.last_write && outcome.last_write->succeeded)
       draw_note(board, right_of(envelope), texts::delayed);
+    if (shelf.deliver_side && chip_size(board, texts::deliver).x < pitch) {
+      hang_chips(board, envelope,
+                 {.all = {{texts::deliver, {deliver}, Color::write}},
+                  .side = *shelf.deliver_side,
+                  .is_owner_tappable = false});
+    }
   }
 
   // A delayed write travels to its replica, waits in front of it, and goes in once it is delivered.
@@ -277,7 +298,7 @@ struct Replicas {
       const Route there = write_route(node).trimmed(0, shelf.y - radius - 2 - stop.y);
       const Point at = progress < 1 ? there.at(ease_in_out(progress))
                                     : between(stop, seats[node], ease_in_out(progress - 1));
-      draw_flying_envelope(board, at, price_of(outcome.latest_version), Color::write);
+      draw_flying_envelope(board, at, envelope_label(outcome.latest_version), Color::write);
     }
   }
 

@@ -20,7 +20,7 @@ struct CalculatorPlan {
 constexpr CalculatorPlan wide_calculator{.radius = {54, 80},
                                          .shelf_drop = 4,
                                          .panel_height = {150, 216},
-                                         .bars_width = 420,
+                                         .bars_width = 380,
                                          .has_lines_under_bars = false};
 constexpr CalculatorPlan narrow_calculator{.radius = {30, 30},
                                            .shelf_drop = -9,
@@ -29,10 +29,10 @@ constexpr CalculatorPlan narrow_calculator{.radius = {30, 30},
                                            .has_lines_under_bars = true};
 
 // One line of the panel, as large as its row allows.
-void draw_readout(Board& board, const Box& row, std::string_view words, Type type) {
+Box draw_readout(Board& board, const Box& row, std::string_view words, Type type) {
   while (board.em(type.size) > 0.85f * row.height && type.size != Size::label)
     type.size = static_cast<Size>(static_cast<int>(type.size) - 1);
-  board.text(inside(row, Side::left, 0), words, board.shrunk_to_fit(words, row.width, type));
+  return board.text(inside(row, Side::left, 0), words, board.shrunk_to_fit(words, row.width, type));
 }
 
 void draw_sum(Board& board, const Outcome& outcome, const Box& row) {
@@ -57,22 +57,38 @@ Condition condition_of(const Outcome& outcome) {
   return {texts::condition_acknowledged};
 }
 
+// The specified labels, each followed by how many replicas are down. Returns the labels' type.
+Type draw_tolerances(Board& board, const Outcome& outcome, Box box) {
+  // Both lines get the same size, which a count of nodes doesn't change.
+  const std::string widest = tolerance_text(texts::write_tolerance, 0);
+  const float width = 0.96f * box.width;
+  std::string down;
+  if (outcome.down > 0) {
+    down = board.fitting({fill(texts::already_down, {{"count", outcome.down}}),
+                          fill(texts::count_down, {{"count", outcome.down}}), ""},
+                         width - board.measure(widest, {.is_bold = false}).x);
+  }
+  const float down_width = down.empty() ? 0 : board.measure(down).x;
+  const Type plain =
+      board.shrunk_to_fit(widest, width - down_width, {.size = Size::subhead, .is_bold = false});
+  const float height = box.height / 2;
+  const auto draw_tolerance = [&](Text label, int nodes) {
+    const ImU32 color = outcome.down > nodes ? board.hue(Color::bad).text : 0;
+    const Box words = draw_readout(board, cut_top(box, height), tolerance_text(label, nodes),
+                                   {.size = plain.size, .color = color, .is_bold = false});
+    if (!down.empty()) board.text(right_of(words, 0.3f), down, {.color = color});
+  };
+  draw_tolerance(texts::write_tolerance, outcome.quorum.write_tolerance());
+  draw_tolerance(texts::read_tolerance, outcome.quorum.read_tolerance());
+  return plain;
+}
+
 // The two fault tolerances, the verdict and its condition. A phone has the condition only while it is unmet.
 void draw_guarantees(Board& board, const Outcome& outcome, Box box) {
   const Condition condition = condition_of(outcome);
   const bool has_condition = condition.is_unmet || board.pick(true, false);
   const float height = has_condition ? box.height : box.height / 0.8f;
-  // Both lines get the same size, which a count of nodes doesn't change.
-  const Type tolerance =
-      board.shrunk_to_fit(tolerance_text(texts::write_tolerance, 0), 0.96f * box.width,
-                          {.size = Size::subhead, .is_bold = false});
-  const auto draw_tolerance = [&](Text label, int nodes) {
-    const Type exceeded{tolerance.size, board.hue(Color::bad).text};
-    draw_readout(board, cut_top(box, 0.235f * height), tolerance_text(label, nodes),
-                 outcome.down > nodes ? exceeded : tolerance);
-  };
-  draw_tolerance(texts::write_tolerance, outcome.quorum.write_tolerance());
-  draw_tolerance(texts::read_tolerance, outcome.quorum.read_tolerance());
+  const Type tolerance = draw_tolerances(board, outcome, cut_top(box, 0.47f * height));
   // The guarantee says nothing about availability, so it mustn't drown out a failure.
   const bool is_unavailable = outcome.up < outcome.quorum.w || outcome.up < outcome.quorum.r;
   Type verdict{Size::heading, board.hue(verdict_color(outcome)).text};

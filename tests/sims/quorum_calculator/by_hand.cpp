@@ -95,7 +95,7 @@ TEST_CASE("From the first screen, taps choose the replicas of a write and of a r
     figure.tap("ask-1");
     figure.tap("ask-4");
     CHECK(figure.outcome().overlap == std::vector{0});
-    CHECK_THAT(figure.said(), HasSentence(hand_words::fresh_by_rule, {{"price", "$3"}}));
+    CHECK_THAT(figure.said(), HasSentence(hand_words::fresh_by_rule, {{"price", "$9"}}));
   }
 }
 
@@ -153,6 +153,7 @@ TEST_CASE("A newer price is sometimes lower, and never an earlier one", "[quorum
     const int price = play::whole_numbers_in(quorum_sim::price_of(version)).at(0);
     falls += !prices.empty() && price < *prices.rbegin();
     CHECK(prices.insert(price).second);
+    CHECK(price != version);
   }
   CHECK(falls == 9);
 }

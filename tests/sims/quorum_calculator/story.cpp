@@ -1,8 +1,10 @@
 // Checks each task of the Quorum Calculator's story against the model and the scene.
 
+#include <algorithm>
 #include <bit>
 #include <catch2/catch_test_macros.hpp>
 
+#include "../figure_play.hpp"
 #include "../puzzle_search.hpp"
 #include "../task_walk.hpp"
 #include "quorum_calculator/experiments/experiments.hpp"
@@ -85,13 +87,38 @@ TEST_CASE("No task shows an answer before the learner has found it", "[quorum-ca
   }
 }
 
-TEST_CASE("The second receipt leaves the overlap on screen", "[quorum-calculator][puzzles]") {
-  play::check_outcomes("quorum-calculator", {{"rewind",
-                                              "deliver-1 ... ask-1 ask-2 ... ask-2 ask-3 ...",
-                                              texts::rewind_result,
-                                              {"W = 2", texts::no_write_quorum, texts::older_stamp,
-                                               fill(texts::paid, {{"name", texts::ann}}),
-                                               fill(texts::paid, {{"name", texts::ben}})}}});
+TEST_CASE("The picture says why a price went back, or didn't", "[quorum-calculator][puzzles]") {
+  const auto about = [](Text words, Text name) { return fill(words, {{"name", name}}); };
+  play::check_outcomes("quorum-calculator",
+                       {{"rewind",
+                         "deliver-1 ... ask-1 ask-2 ... ask-2 ask-3 ...",
+                         texts::rewind_result,
+                         {"W + R > N", texts::older_stamp, about(texts::paid, texts::ann),
+                          about(texts::not_read, texts::ben)}},
+                        {"rewind",
+                         "deliver-1 ... ask-2 ask-3 ...",
+                         texts::rewind_first_old,
+                         {about(texts::not_read, texts::ann)}},
+                        {"rewind",
+                         "deliver-1 ... ask-1 ask-2 ... ask-1 ask-3 ...",
+                         texts::rewind_second_new,
+                         {texts::newest_wins}},
+                        {"rewind",
+                         "deliver-1 deliver-2 ...",
+                         texts::rewind_finished,
+                         {fill(texts::every_read_finds, {{"price", "$5"}})}}});
+}
+
+TEST_CASE("Both customers wait from the start, and each envelope has a Deliver chip",
+          "[quorum-calculator][puzzles]") {
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    play::Figure figure{"quorum-calculator", "", size};
+    figure.start_goal(3);
+    for (const Text name : {texts::ann, texts::ben})
+      CHECK(figure.shows(fill(texts::pays, {{"name", name}})));
+    const std::vector<std::string> labels = figure.labels();
+    CHECK(std::count(labels.begin(), labels.end(), texts::deliver.view()) == 3);
+  }
 }
 
 TEST_CASE("After playing on, the next customer steps up for a third read", "[quorum-calculator]") {
@@ -157,10 +184,44 @@ TEST_CASE("The attack beats every design that can be beaten", "[quorum-calculato
   const play::Proof proof =
       play::search_puzzle(calculator_sim(), "survive", [](const auto& ending) {
         const distributed::Quorum& quorum = shop_in(ending.model).quorum();
-        CHECK(ending.is_won() == survives_three_crashes(quorum));
-        if (ending.is_won()) CHECK(quorum == distributed::Quorum{7, 4, 4});
+        const bool is_too_large = ending.status.key == texts::survive_too_many;
+        CHECK((ending.is_won() || is_too_large) == survives_three_crashes(quorum));
+        CHECK(ending.is_won() == (quorum == distributed::Quorum{7, 4, 4}));
+        CHECK(is_too_large == (survives_three_crashes(quorum) && quorum.n > 7));
       });
-  if (!MICROSIMS_SANITIZED) CHECK(proof.solutions + proof.failures == 9 + 16 + 25 + 36 + 49);
+  if (!MICROSIMS_SANITIZED)
+    CHECK(proof.solutions + proof.failures == 9 + 16 + 25 + 36 + 49 + 64 + 81);
+}
+
+TEST_CASE("The picture says why a design failed", "[quorum-calculator][puzzles]") {
+  const auto check = [](std::string_view design, Text verdict, std::vector<std::string> signs) {
+    INFO(design);
+    for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+      play::Figure figure{"quorum-calculator", "", size};
+      figure.start_goal(2);
+      figure.use(design);
+      figure.attack();
+      CHECK(figure.verdict().key == verdict);
+      for (const std::string& sign : signs) CHECK(figure.shows(sign));
+    }
+  };
+  check("n=7,w=3,r=4", texts::survive_stale,
+        {texts::stale_stamp, fill(texts::no_overlap, {{"sum", 7}})});
+  check("n=5,w=3,r=3", texts::survive_no_write,
+        {texts::failed, fill(texts::short_for_write, {{"up", 2}, {"w", 3}})});
+  check("n=6,w=3,r=4", texts::survive_no_read,
+        {texts::failed, fill(texts::short_for_read, {{"up", 3}, {"r", 4}})});
+  check("n=9,w=5,r=5", texts::survive_too_many,
+        {texts::fewer_would_do, fill(texts::dev_overpays, {{"n", 9}})});
+  check("n=7,w=4,r=4", texts::survive_result, {fill(texts::least_overlap, {{"sum", 8}})});
+}
+
+TEST_CASE("Only the design puzzle offers more than seven replicas", "[quorum-calculator]") {
+  play::Figure figure{"quorum-calculator", "", play::undrawn_figure};
+  figure.start_goal(2);
+  CHECK(figure.session().find("n")->range().max == 9);
+  figure.leave_goal();
+  CHECK(figure.session().find("n")->range().max == 7);
 }
 
 TEST_CASE("Every way to fool the guarantee raises W after the write",

@@ -118,6 +118,11 @@ class QuorumTally {
                              {{"fact", quorum_words::write_tolerance}, {"count", n_ - w_}})));
     CHECK(figure_.shows(fill(quorum_words::can_lose,
                              {{"fact", quorum_words::read_tolerance}, {"count", n_ - r_}})));
+    const auto counts_down = [this](Text words) {
+      return figure_.shows(fill(words, {{"count", down_.size()}}));
+    };
+    CHECK((counts_down(quorum_words::already_down) || counts_down(quorum_words::count_down)) !=
+          down_.empty());
     if (figure_.shows(quorum_words::worst_miss)) CHECK(shared <= 0);
     for (int count = 1; count <= n_; ++count) {
       if (figure_.shows(fill(quorum_words::worst_overlap, {{"count", count}})))
@@ -349,6 +354,19 @@ TEST_CASE("The bars are as long as the quorums and their least overlap, whatever
       CHECK(columns(cast::Color::bad) == 0);
       CHECK(numbered_cells(figure).empty());
     }
+  }
+}
+
+TEST_CASE("After a write alone, the numbered cells have the colors of their replicas",
+          "[quorum-calculator]") {
+  for (std::uint32_t seed = 1; seed <= 4; ++seed) {
+    play::Figure figure{"quorum-calculator", phrase({"?seed=", seed})};
+    figure.use("simulate-write");
+    figure.settle();
+    std::vector<ImU32> fills;
+    for (const DrawnReplica& replica : drawn_replicas(figure)) fills.push_back(replica.fill);
+    CHECK(numbered_cells(figure) == fills);
+    CHECK(figure.shows(fill(quorum_words::worst_overlap, {{"count", 1}})));
   }
 }
 

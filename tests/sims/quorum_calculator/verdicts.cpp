@@ -139,7 +139,8 @@ TEST_CASE("The second goal is won exactly when the fewest replicas have survived
       return has_survived && w + r > n && n == 7;
     };
   };
-  play::check_goal("quorum-calculator", 2, {"", "n=7,w=4,r=4"}, prepare);
+  play::check_goal("quorum-calculator", 2, {"", "n=7,w=4,r=4", "n=8,w=4,r=5", "n=7,w=4,r=4"},
+                   prepare);
 }
 
 TEST_CASE("The third goal is won exactly when Ann pays the new price and Ben the old one",
