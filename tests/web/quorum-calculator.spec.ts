@@ -108,3 +108,42 @@ test('the disabled Simulate Stale Read says what to lower, without covering the 
     for (const id of ['n', 'w', 'r']) expect(tip.y + tip.height).toBeLessThanOrEqual((await widget(page, id).boundingBox())!.y);
   }
 });
+
+for (const [way, activate] of [
+  ['with taps', (page: Page, id: string) => target(page, id).click()],
+  ['by keyboard', async (page: Page, id: string) => {
+    await tabTo(page, page.locator('[data-target][tabindex="0"]'));
+    for (let presses = 0; presses < 20 && (await page.locator(':focus').getAttribute('data-target')) !== id; ++presses) {
+      await page.keyboard.press('ArrowRight');
+    }
+    await expect(target(page, id)).toBeFocused();
+    await page.keyboard.press('Enter');
+  }],
+] as const) {
+  test(`the second and third goals are won ${way}`, async ({ page }) => {
+    const play = async (...ids: string[]) => {
+      for (const id of ids) {
+        const before = await commands(page);
+        await activate(page, id);
+        await expect.poll(() => commands(page)).toBe(before + 1);
+      }
+      await advance(page, 10);
+    };
+    await page.setViewportSize({ width: 1366, height: 700 });
+    await openPlain(page);
+    const verdict = page.locator('.verdict');
+
+    await page.getByRole('button', { name: texts.survive_title }).click();
+    await play('n+', 'n+', 'n+', 'n+', 'w+', 'w+', 'r+', 'r+');
+    await page.getByRole('button', { name: story.story_attack }).press('Enter');
+    await advance(page, 60);
+    await expect(verdict).toHaveText(story.story_solved);
+
+    await page.getByRole('button', { name: texts.rewind_title }).click();
+    await play('deliver-2');
+    await play('ask-1', 'ask-2');
+    await expect(page.getByText(sentence(texts.rewind_first_new)).first()).toBeVisible();
+    await play('ask-1', 'ask-3');
+    await expect(verdict).toHaveText(story.story_solved);
+  });
+}

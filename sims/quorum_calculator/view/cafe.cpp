@@ -56,18 +56,18 @@ constexpr CafePlan wide_cafe{
                                        .stamp = {Side::left, -1.3f, Flush::end},
                                        .footer_ems = 0.4f}},
     .design = {wide_office, CheckoutPlan{.quorums_width = 640,
-                                         .receipts_top = 426,
+                                         .receipts_top = 420,
                                          .first_x = 800,
                                          .customer_height = 142,
                                          .caption = Size::subhead}},
     .two_customers = {
         {.ticket_top = 4,
-         .shelf_y = 262,
+         .shelf_y = 252,
          .radius = 62,
          .fewest_seats = 3,
          .deliver_side = Side::right},
         CheckoutPlan{
-            .receipts_top = 430, .first_x = 290, .second_x = 740, .customer_height = 136}}};
+            .receipts_top = 424, .first_x = 290, .second_x = 740, .customer_height = 136}}};
 constexpr OfficePlan narrow_office{.ticket_top = 4, .shelf_y = 163, .radius = 31};
 constexpr CafePlan narrow_cafe{
     .ticket_width = 92,
@@ -208,7 +208,7 @@ void draw_aim(Board& board, const Outcome& outcome, const Turn& turn, const Box&
   if (color != Color::idle)
     draw_badge(board, verdict_icon(color), above(tag, -0.2f), 0.7f * board.em(), color);
   if (is_out_of_reach && !outcome.last_read) {
-    draw_label(board, above(receipt, 0.3f, Flush::end),
+    draw_label(board, above(receipt, 0.1f, Flush::end),
                fill(texts::every_read_finds, {{"price", price_of(outcome.latest_version)}}),
                Color::bad);
   }
@@ -280,14 +280,14 @@ Caption caption_of_overlap(const Outcome& outcome) {
           verdict_color(outcome)};
 }
 
-// Empty until the design has been put to the test.
+// What the test of a design has shown or, until then, how to read its bars.
 Caption caption_of_design(const Board& board, const Outcome& outcome) {
   if (outcome.has_write_failed())
     return {fill(texts::short_for_write, {{"up", outcome.up}, {"w", outcome.quorum.w}})};
   if (outcome.has_read_failed())
     return {fill(texts::short_for_read, {{"up", outcome.up}, {"r", outcome.quorum.r}})};
   if (is_oversized(board, outcome)) return {texts::fewer_would_do};
-  return outcome.sale ? caption_of_overlap(outcome) : Caption{};
+  return outcome.sale ? caption_of_overlap(outcome) : Caption{texts::spare_legend, Color::idle};
 }
 
 Caption caption_of_rule(const Board& board, const Outcome& outcome) {
@@ -307,7 +307,7 @@ void draw_rule(Board& board, const Outcome& outcome, const CafePlan& plan,
   draw_quorums(board, outcome, area);
   const Caption caption = caption_of_rule(board, outcome);
   draw_text(board, inside(footer, Side::below, 0.2f, Flush::start), caption.words, caption.color,
-            {checkout.caption});
+            {.size = checkout.caption, .color = board.theme().text_soft, .is_bold = caption.color != Color::idle});
 }
 
 // The rule in a corner, for a scene without bars.
@@ -315,7 +315,7 @@ void draw_formula(Board& board, const Outcome& outcome) {
   const auto [n, w, r] = outcome.quorum;
   const char* sign = outcome.quorum.consistent() ? " > " : " ≤ ";
   const Box rule = draw_text(
-      board, inside(board.bounds().inset_by(0.4f * board.em()), Side::above, 0.4f, Flush::start),
+      board, inside(board.bounds().inset_by(board.pick(20.f, 6.f)), Side::above, 0, Flush::start),
       phrase({"W + R", sign, "N"}), verdict_color(outcome),
       {board.pick(Size::heading, Size::label)});
   draw_note(board, below(rule, 0.1f), phrase({w, " + ", r, sign, n}));
