@@ -8,6 +8,7 @@ import {
 import { sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
 import texts from '../../sims/quorum_calculator/texts.json';
+import story from '../../web/page/story/story.texts.json';
 
 const { open, state } = simPage<QuorumState>('quorum-calculator');
 const many = (nodes: { wrote: boolean; read: boolean; overlap: boolean }[]) => ({

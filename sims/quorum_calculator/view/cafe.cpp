@@ -81,7 +81,7 @@ constexpr CafePlan narrow_cafe{
                                          .receipts_top = 282,
                                          .first_x = 284,
                                          .customer_height = 104}},
-    .design = {narrow_office,
+    .design = {{.ticket_top = 4, .shelf_y = 183, .radius = 31},
                CheckoutPlan{.quorums_width = 280, .receipts_top = 282, .first_x = 340}},
     .two_customers = {{.ticket_top = 4,
                        .shelf_y = 204,
@@ -307,7 +307,9 @@ void draw_rule(Board& board, const Outcome& outcome, const CafePlan& plan,
   draw_quorums(board, outcome, area);
   const Caption caption = caption_of_rule(board, outcome);
   draw_text(board, inside(footer, Side::below, 0.2f, Flush::start), caption.words, caption.color,
-            {.size = checkout.caption, .color = board.theme().text_soft, .is_bold = caption.color != Color::idle});
+            {.size = checkout.caption,
+             .color = board.theme().text_soft,
+             .is_bold = caption.color != Color::idle});
 }
 
 // The rule in a corner, for a scene without bars.

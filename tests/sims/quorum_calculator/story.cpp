@@ -216,6 +216,17 @@ TEST_CASE("The picture says why a design failed", "[quorum-calculator][puzzles]"
   check("n=7,w=4,r=4", texts::survive_result, {fill(texts::least_overlap, {{"sum", 8}})});
 }
 
+TEST_CASE("A link from when seven replicas were the most opens the design puzzle",
+          "[quorum-calculator]") {
+  for (const char* run : {"", "&at=0", "&do=n=6@0&at=1"}) {
+    INFO(run);
+    const auto session = play::open(
+        calculator_sim(), phrase({"?n=3&w=2&r=2&task=survive&link-version=0.13.0&seed=1", run}));
+    CHECK(session->navigator().current_task() == "survive");
+    CHECK(session->find("n")->range().max == 9);
+  }
+}
+
 TEST_CASE("Only the design puzzle offers more than seven replicas", "[quorum-calculator]") {
   play::Figure figure{"quorum-calculator", "", play::undrawn_figure};
   figure.start_goal(2);

@@ -335,8 +335,8 @@ TEST_CASE("The bars are as long as the quorums and their least overlap, whatever
         float length = 0;
         for (const Canvas::OccupiedArea& area : figure.drawn()) {
           const Box& box = area.box;
-          if (area.words.empty() && box.width > 1.3f * box.height &&
-              DrawnReplica{.face = box, .fill = figure.color_at({box.x + 4, box.center().y})}.is(
+          if (area.words.empty() && std::abs(box.width - box.height) > 0.1f &&
+              DrawnReplica{.face = box, .fill = figure.color_at({box.x + 5, box.y + 3})}.is(
                   color))
             length = std::max(length, box.width);
         }

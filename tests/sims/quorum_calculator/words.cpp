@@ -139,7 +139,7 @@ TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculat
   model.advance(10);
   play::press(model, "simulate-write");
   CHECK(play::narrated(model).status_line().news ==
-        fill(texts::write_goes, {{"price", dollars(3)}, {"w", 2}}));
+        fill(texts::write_goes, {{"price", dollars(9)}, {"w", 2}}));
 }
 
 TEST_CASE("Nodes keep their lanes after N is lowered", "[quorum-calculator]") {

@@ -87,8 +87,8 @@ void migrate_quorum_tasks(StoredLink& link) {
     return move.is("leave-goal") ? std::string{} : move.command;
   });
   link.retire("goal-old-price,goal-survive");
-  // This puzzle's answer was the largest N on offer. It is still the answer.
-  if (link.has("task=survive") && (is_generated(link) || link.has_run()))
+  // This puzzle offered at most seven replicas. An attempt at it has the same verdict with nine on offer.
+  if (link.has("task=survive") && link.has_run())
     link.set("largest-n", "9");
 }
 
