@@ -336,8 +336,7 @@ TEST_CASE("The bars are as long as the quorums and their least overlap, whatever
         for (const Canvas::OccupiedArea& area : figure.drawn()) {
           const Box& box = area.box;
           if (area.words.empty() && std::abs(box.width - box.height) > 0.1f &&
-              DrawnReplica{.face = box, .fill = figure.color_at({box.x + 5, box.y + 3})}.is(
-                  color))
+              DrawnReplica{.face = box, .fill = figure.color_at({box.x + 5, box.y + 3})}.is(color))
             length = std::max(length, box.width);
         }
         return length;

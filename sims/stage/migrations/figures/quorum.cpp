@@ -88,8 +88,7 @@ void migrate_quorum_tasks(StoredLink& link) {
   });
   link.retire("goal-old-price,goal-survive");
   // This puzzle offered at most seven replicas. An attempt at it has the same verdict with nine on offer.
-  if (link.has("task=survive") && link.has_run())
-    link.set("largest-n", "9");
+  if (link.has("task=survive") && link.has_run()) link.set("largest-n", "9");
 }
 
 }  // namespace microsims::migration
