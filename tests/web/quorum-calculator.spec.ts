@@ -140,7 +140,7 @@ for (const [way, activate] of [
     await advance(page, 60);
     await expect(verdict).toHaveText(story.story_solved);
 
-    await page.getByRole('button', { name: texts.rewind_title }).click();
+    await page.getByRole('button', { name: story.goal_next }).click();
     await play('deliver-2');
     await play('ask-1', 'ask-2');
     await expect(page.getByText(sentence(texts.rewind_first_new)).first()).toBeVisible();
