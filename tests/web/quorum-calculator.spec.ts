@@ -8,6 +8,7 @@ import {
 import { sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
 import texts from '../../sims/quorum_calculator/texts.json';
+import story from '../../web/page/story/story.texts.json';
 
 const { open, state } = simPage<QuorumState>('quorum-calculator');
 const many = (nodes: { wrote: boolean; read: boolean; overlap: boolean }[]) => ({
@@ -109,66 +110,41 @@ test('the disabled Simulate Stale Read says what to lower, without covering the 
   }
 });
 
-test('the second and third goals are won with taps on the replicas', async ({ page }) => {
-  await openPlain(page, '?paused=1');
-  const card = page.locator('.goals');
-  const tap = async (...ids: string[]) => {
-    for (const id of ids) {
-      const before = await commands(page);
-      await target(page, id).click();
-      await expect.poll(() => commands(page)).toBe(before + 1);
+for (const [way, activate] of [
+  ['with taps', (page: Page, id: string) => target(page, id).click()],
+  ['by keyboard', async (page: Page, id: string) => {
+    await tabTo(page, page.locator('[data-target][tabindex="0"]'));
+    for (let presses = 0; presses < 20 && (await page.locator(':focus').getAttribute('data-target')) !== id; ++presses) {
+      await page.keyboard.press('ArrowRight');
     }
-    await advance(page, 10);
-  };
-  await page.evaluate(() => microsim.press('goal-old-price'));
-  await tap('ask-3', 'ask-4', 'ask-5'); // the write reached nodes 1, 2 and 4
-  await expect(card).toContainText(sentence(texts.goal_cannot_miss));
-  await page.getByRole('slider', { name: texts.r, exact: true }).fill('2');
-  await tap('ask-3', 'ask-5');
-  await expect(card).toHaveAttribute('data-state', 'won');
-
-  await page.evaluate(() => microsim.press('goal-survive'));
-  for (const name of [texts.w, texts.r]) await page.getByRole('slider', { name, exact: true }).fill('3');
-  await tap('node-1-down', 'node-4-down');
-  await pressAndAdvance(page, 'simulate-write', 10);
-  await expect(card).toContainText(texts.goal_now_read);
-  await pressAndAdvance(page, 'simulate-read', 10);
-  await expect(card).toHaveAttribute('data-state', 'won');
-});
-
-test('the second and third goals are won by keyboard', async ({ page }) => {
-  await openPlain(page, '?paused=1');
-  const card = page.locator('.goals');
-  const activate = async (...ids: string[]) => {
-    for (const id of ids) {
-      const before = await commands(page);
-      await tabTo(page, page.locator('[data-target][tabindex="0"]'));
-      for (let presses = 0; presses < 20 && (await page.locator(':focus').getAttribute('data-target')) !== id; ++presses) {
-        await page.keyboard.press('ArrowRight');
+    await expect(target(page, id)).toBeFocused();
+    await page.keyboard.press('Enter');
+  }],
+] as const) {
+  test(`the second and third goals are won ${way}`, async ({ page }) => {
+    const play = async (...ids: string[]) => {
+      for (const id of ids) {
+        const before = await commands(page);
+        await activate(page, id);
+        await expect.poll(() => commands(page)).toBe(before + 1);
       }
-      await expect(target(page, id)).toBeFocused();
-      await page.keyboard.press('Enter');
-      await expect.poll(() => commands(page)).toBe(before + 1);
-    }
-    await advance(page, 10);
-  };
-  await page.evaluate(() => microsim.press('goal-old-price'));
-  await page.getByRole('slider', { name: texts.r, exact: true }).press('ArrowLeft');
-  await activate('ask-3', 'ask-5');
-  await expect(card).toHaveAttribute('data-state', 'won');
+      await advance(page, 10);
+    };
+    await page.setViewportSize({ width: 1366, height: 700 });
+    await openPlain(page);
+    const verdict = page.locator('.verdict');
 
-  await page.evaluate(() => microsim.press('goal-survive'));
-  await activate('node-1-down', 'node-2-down');
-  for (let notch = 0; notch < 2; ++notch) {
-    await page.getByRole('slider', { name: texts.w, exact: true }).press('ArrowLeft');
-    await page.getByRole('slider', { name: texts.r, exact: true }).press('ArrowRight');
-  }
-  expect(await state(page)).toMatchObject({ n: 5, w: 3, r: 3 });
-  for (const name of [texts.simulate_write, texts.simulate_read]) {
-    const before = await commands(page);
-    await page.getByRole('button', { name, exact: true }).press('Enter');
-    await expect.poll(() => commands(page)).toBe(before + 1);
-    await advance(page, 10);
-  }
-  await expect(card).toHaveAttribute('data-state', 'won');
-});
+    await page.getByRole('button', { name: texts.survive_title }).click();
+    await play('n+', 'n+', 'n+', 'n+', 'w+', 'w+', 'r+', 'r+');
+    await page.getByRole('button', { name: story.story_attack }).press('Enter');
+    await advance(page, 60);
+    await expect(verdict).toHaveText(story.story_solved);
+
+    await page.getByRole('button', { name: story.goal_next }).click();
+    await play('deliver-2');
+    await play('ask-1', 'ask-2');
+    await expect(page.getByText(sentence(texts.rewind_first_new)).first()).toBeVisible();
+    await play('ask-1', 'ask-3');
+    await expect(verdict).toHaveText(story.story_solved);
+  });
+}

@@ -35,19 +35,18 @@ void QuorumCalculator::declare() {
   declare_requests();
   declare_requests_by_hand();
   declare_experiments();
+  declare_largest_n();
   declare_crashes();
 }
 
 void QuorumCalculator::declare_quorum() {
-  const auto fit_quorums = [this] {
-    auto& [n, w, r] = settings_.quorum;
-    w = std::min(w, n);
-    r = std::min(r, n);
-  };
-  controls_.slider("n", texts::n, settings_.quorum.n, {3, most_replicas, 1})
+  controls_.slider("n", texts::n, settings_.quorum.n, {})
       .shown(Shown::main)
       .effect(Effect::resets_scene)
-      .on_change(fit_quorums);
+      .on_change([this] { fit_quorum(); })
+      .range = [this] {
+    return Range{3, static_cast<double>(settings_.largest_n), 1};
+  };
   const auto declare_size = [this](const char* id, Text label, int& size) {
     controls_.slider(id, label, size, {})
         .shown(Shown::main)
@@ -144,6 +143,16 @@ void QuorumCalculator::declare_experiments() {
       .in_experiment(texts::ask_sloppy);
 }
 
+// It comes after N, so that a page always opens with an N that the specification allows.
+void QuorumCalculator::declare_largest_n() {
+  controls_
+      .slider("largest-n", texts::largest_n, settings_.largest_n,
+              {static_cast<double>(Settings{}.largest_n), most_replicas, 1})
+      .shown(Shown::never)
+      .effect(Effect::resets_scene)
+      .on_change([this] { fit_quorum(); });
+}
+
 void QuorumCalculator::declare_crashes() {
   for (int node = 0; node < most_replicas; ++node) {
     controls_
@@ -155,6 +164,13 @@ void QuorumCalculator::declare_crashes() {
         .in_scene(MarkKind::cut, MarkKind::heal)
         .when([this, node] { return node < quorum().n; }, texts::no_such_node);
   }
+}
+
+void QuorumCalculator::fit_quorum() {
+  auto& [n, w, r] = settings_.quorum;
+  n = std::min(n, settings_.largest_n);
+  w = std::min(w, n);
+  r = std::min(r, n);
 }
 
 void QuorumCalculator::forget_picks() {
@@ -176,10 +192,8 @@ void QuorumCalculator::reset_scene() {
   if (has_begun()) note_event(Event::resize);
   act([this] {
     protocol_.start_over(quorum().n);
-    // Crashes that a URL parameter sets before the run starts stay, and so do those that a goal asks for.
-    const int first = goal() == Goal::survive ? quorum().n : 0;
-    for (int node = first; node < most_replicas && has_begun(); ++node)
-      protocol_.set_up(node, true);
+    // Crashes that a URL parameter sets before the run starts stay.
+    for (int node = 0; node < most_replicas && has_begun(); ++node) protocol_.set_up(node, true);
   });
   record_.end_all(Delivery::lost, now());
 }
@@ -195,7 +209,6 @@ void QuorumCalculator::begin_request() {
   act([this] { protocol_.finish(); });
   note_event(Event::request);
   forget_picks();
-  journal_.is_read_picked = false;
 }
 
 // Returns false if it rejected the read instead, because too few replicas are up.
@@ -236,7 +249,6 @@ void QuorumCalculator::ask(int node) {
   if (!can_wait && !try_to_read()) return;
   note_event(Event::request);
   journal_.is_read_rejected = false;
-  journal_.is_read_picked = true;
   if (!is_complete) journal_.picked = picked;
   act([&] { is_complete ? protocol_.read_from(picked) : protocol_.forget_read(); });
 }

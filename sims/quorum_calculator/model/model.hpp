@@ -22,6 +22,7 @@ namespace microsims::quorum_sim {
 
 struct Settings {
   distributed::Quorum quorum{5, 3, 3};
+  int largest_n = 7;  // as specified; a puzzle offers more
 
   // These affect only the experiments.
   distributed::LatencyProfile latency = distributed::LatencyProfile::lnkd_ssd;
@@ -31,17 +32,12 @@ struct Settings {
   double uptime() const { return uptime_percent / 100; }
 };
 
-enum class Goal { none, read_back, old_price, survive };
-/// How many crashes Goal::survive asks for.
-constexpr int goal_crashes = 2;
-
 class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
  public:
   explicit QuorumCalculator(std::uint64_t seed);
 
   const Settings& settings() const { return settings_; }
   const distributed::Quorum& quorum() const { return settings_.quorum; }
-  Goal goal() const { return Goal::none; }
   const Outcome& outcome() const { return outcome_; }
   /// For drawing the messages in flight. Everything else is in outcome().
   const Store& store() const { return protocol_; }
@@ -53,6 +49,8 @@ class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
 
   /// A write and a read in a row would otherwise be a long wait.
   double time_scale() const override { return outcome_.is_read_planned ? 2 : 1; }
+  /// A single request only animates a move, but a write with a read to follow is a run to watch.
+  bool is_playing_run() const override { return outcome_.is_read_planned; }
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
 
@@ -73,8 +71,10 @@ class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
   void declare_requests();
   void declare_requests_by_hand();
   void declare_experiments();
+  void declare_largest_n();
   void declare_crashes();
 
+  void fit_quorum();
   void forget_picks();
   void change_quorum();
   void set_down(int node, bool is_down);

@@ -4,7 +4,6 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 #include <set>
-#include <tuple>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
@@ -74,28 +73,17 @@ class QuorumTally {
  private:
   bool says(Text sentence) const { return play::HasSentence(sentence).match(figure_.said()); }
 
-  void start_goal(std::string_view id) {
-    if (id == "goal-survive") std::tie(w_, r_) = std::tuple{n_, 1};
-    version_ = id == "goal-old-price" ? 2 : 1;
-    written_w_ = w_;
-    down_.clear();
-  }
-
   void note(const Command& command) {
     const auto number = [&] { return static_cast<int>(std::get<double>(*command.value)); };
     has_delivered_ |= command.id.starts_with("deliver-");
     if (command.id == "w") w_ = number();
     if (command.id == "r") r_ = number();
-    if (command.id.find("goal") != std::string::npos) keeps_crashes_ = command.id == "goal-survive";
-    if (command.id.starts_with("goal-")) start_goal(command.id);
     if (command.id == "n") {
       n_ = number();
       w_ = std::min(w_, n_);
       r_ = std::min(r_, n_);
       version_ = 1;
-      std::erase_if(down_, [this](const std::string& id) {
-        return !keeps_crashes_ || play::whole_numbers_in(id).at(0) > n_;
-      });
+      down_.clear();
     }
     if (command.id.ends_with("-down")) {
       down_.erase(command.id);
@@ -130,6 +118,11 @@ class QuorumTally {
                              {{"fact", quorum_words::write_tolerance}, {"count", n_ - w_}})));
     CHECK(figure_.shows(fill(quorum_words::can_lose,
                              {{"fact", quorum_words::read_tolerance}, {"count", n_ - r_}})));
+    const auto counts_down = [this](Text words) {
+      return figure_.shows(fill(words, {{"count", down_.size()}}));
+    };
+    CHECK((counts_down(quorum_words::already_down) || counts_down(quorum_words::count_down)) !=
+          down_.empty());
     if (figure_.shows(quorum_words::worst_miss)) CHECK(shared <= 0);
     for (int count = 1; count <= n_; ++count) {
       if (figure_.shows(fill(quorum_words::worst_overlap, {{"count", count}})))
@@ -229,7 +222,6 @@ class QuorumTally {
   int r_ = 3;
   int version_ = 1;
   int written_w_ = 0;
-  bool keeps_crashes_ = false;  // when N changes
   bool has_delivered_ = false;  // by hand, which can take a write beyond its quorum
   std::set<std::string> down_;
   int reads_checked_ = 0;
@@ -343,9 +335,8 @@ TEST_CASE("The bars are as long as the quorums and their least overlap, whatever
         float length = 0;
         for (const Canvas::OccupiedArea& area : figure.drawn()) {
           const Box& box = area.box;
-          if (area.words.empty() && box.width > 1.3f * box.height &&
-              DrawnReplica{.face = box, .fill = figure.color_at({box.x + 4, box.center().y})}.is(
-                  color))
+          if (area.words.empty() && std::abs(box.width - box.height) > 0.1f &&
+              DrawnReplica{.face = box, .fill = figure.color_at({box.x + 5, box.y + 3})}.is(color))
             length = std::max(length, box.width);
         }
         return length;
@@ -362,6 +353,19 @@ TEST_CASE("The bars are as long as the quorums and their least overlap, whatever
       CHECK(columns(cast::Color::bad) == 0);
       CHECK(numbered_cells(figure).empty());
     }
+  }
+}
+
+TEST_CASE("After a write alone, the numbered cells have the colors of their replicas",
+          "[quorum-calculator]") {
+  for (std::uint32_t seed = 1; seed <= 4; ++seed) {
+    play::Figure figure{"quorum-calculator", phrase({"?seed=", seed})};
+    figure.use("simulate-write");
+    figure.settle();
+    std::vector<ImU32> fills;
+    for (const DrawnReplica& replica : drawn_replicas(figure)) fills.push_back(replica.fill);
+    CHECK(numbered_cells(figure) == fills);
+    CHECK(figure.shows(fill(quorum_words::worst_overlap, {{"count", 1}})));
   }
 }
 

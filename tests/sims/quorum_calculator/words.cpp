@@ -139,7 +139,7 @@ TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculat
   model.advance(10);
   play::press(model, "simulate-write");
   CHECK(play::narrated(model).status_line().news ==
-        fill(texts::write_goes, {{"price", dollars(3)}, {"w", 2}}));
+        fill(texts::write_goes, {{"price", dollars(9)}, {"w", 2}}));
 }
 
 TEST_CASE("Nodes keep their lanes after N is lowered", "[quorum-calculator]") {
@@ -297,16 +297,6 @@ TEST_CASE("A held write can be dropped, but not delayed or duplicated", "[quorum
     for (const Fault fault : {Fault::delay, Fault::duplicate})
       CHECK(model.why_fault_not_allowed(message, fault).has_value() == is_held);
   }
-}
-
-TEST_CASE("A stored link's goal starts from the quorums that it had", "[quorum-calculator]") {
-  const auto quorum_after = [](const char* moves) {
-    const auto session = play::open(*find_sim("quorum-calculator"),
-                                    phrase({"?n=3&w=2&r=2&link-version=0.12.0&do=", moves}));
-    return play::model_of<QuorumCalculator>(*session).quorum();
-  };
-  CHECK(quorum_after("goal-old-price@0") == distributed::Quorum{5, 3, 3});
-  CHECK(quorum_after("goal-survive@0") == distributed::Quorum{4, 3, 2});
 }
 
 TEST_CASE("No sentence spells out a name that an author can reword", "[quorum-calculator]") {
