@@ -70,9 +70,8 @@ test('rounds follow automatically until every node knows', async ({ page }) => {
   await settle(page);
 });
 
-test('an author can set the cluster and the pace, and the third goal keeps them', async ({ page }) => {
+test('an author can set the cluster and the pace', async ({ page }) => {
   await openPlain(page, '?paused=1&nodes=16&down-node=9&fanout=1&round-time=3', '/sims/gossip-protocol-spread/main.html');
-  await page.evaluate(() => microsim.press('goal-stop'));
   await pressAndAdvance(page, 'start', 5.9);
   expect(await state(page)).toMatchObject({ round: 1, total: 15 });
   expect(await described(page)).toMatch(sentence(texts.group, { nodes: 16, down: 9 }));
@@ -119,37 +118,6 @@ test('gossip converges on 2,000 nodes', async ({ page }) => {
   await pressAndAdvance(page, 'start', 60);
   expect(await state(page)).toMatchObject({ informed: 1999, total: 1999, running: false });
   await settle(page);
-});
-
-test('the news can be stopped with fanout 1 but not 2, by mouse and by keyboard', async ({ page }) => {
-  await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
-  const informedAfterHeadStart = async () => {
-    await pressAndAdvance(page, 'start', 60);
-    await settle(page);
-    return (await state(page)).nodes.flatMap((node, i) => (node.status === 'new' || node.status === 'spread' ? [i + 1] : []));
-  };
-  await page.evaluate(() => microsim.press('goal-stop'));
-  const knew = await informedAfterHeadStart();
-  for (const number of knew.slice(0, 4)) {
-    await target(page, `crash-${number}`).click();
-    await settle(page); // the scene handles a click in a later frame
-  }
-  await expect(page.locator('.goal-note')).toContainText(sentence(texts.goal_stop_outnumbered, { count: knew.length }));
-
-  await page.getByRole('slider', { name: texts.fanout }).press('Home');
-  for (const number of await informedAfterHeadStart()) {
-    await page.getByRole('button', { name: sentence(texts.touch_crash_informed, { node: `Node ${number}` }) }).press('Enter');
-    await settle(page);
-  }
-  await expect(page.locator('.goal-note')).toContainText(texts.goal_stop_met);
-});
-
-test('fanout 3 meets the goal on 1,000 nodes', async ({ page }) => {
-  await openPlain(page, '?paused=1&fanout=3', '/sims/gossip-protocol-spread/main.html');
-  await page.evaluate(() => microsim.press('goal-scale'));
-  await pressAndAdvance(page, 'start', 60);
-  expect(await state(page)).toMatchObject({ informed: 999, running: false });
-  await expect(page.locator('.goal-note')).toContainText(texts.goal_scale_met);
 });
 
 test('from a plain URL, a larger fanout converges sooner', async ({ page }) => {

@@ -20,7 +20,7 @@ void GossipProtocolSpread::declare_sources() {
 }
 
 void GossipProtocolSpread::declare_crashes() {
-  for (std::uint32_t node = 0; node < largest_drawn; ++node) {
+  for (std::uint32_t node = 0; node < specified_nodes; ++node) {
     controls_
         .button(crash_id(node), about_node(stage_texts::click_to_stop, node), MarkKind::cut,
                 [this, node] { crash(node); })
@@ -31,11 +31,9 @@ void GossipProtocolSpread::declare_crashes() {
 }
 
 Text GossipProtocolSpread::why_not_crash(std::uint32_t node) const {
-  if (node >= settings().nodes) return texts::no_such_node;
   if (outcome_.spread.status(node) == NodeStatus::down) return texts::already_down;
   if (outcome_.crashes_left() == 0) return texts::no_crashes_left;
-  if (outcome_.is_in_head_start()) return texts::wait_for_head_start;
-  return outcome_.allows_crashes() && outcome_.is_spreading() ? Text{} : texts::cannot_crash;
+  return settings().is_playable() && outcome_.is_spreading() ? Text{} : texts::cannot_crash;
 }
 
 void GossipProtocolSpread::crash(std::uint32_t node) {
@@ -60,9 +58,6 @@ void GossipProtocolSpread::crash(std::uint32_t node) {
   const bool has_converged = outcome_.converged_in().has_value();
   recorded_ = outcome_.shown_informed() - has_converged;
   record_progress(now());
-  // The goal's rounds wait only for as long as the reader has a move to make.
-  if (outcome_.goal == Goal::stop && (outcome_.crashes_left() == 0 || has_converged))
-    outcome_.is_paused = false;
 }
 
 }  // namespace microsims::gossip_sim

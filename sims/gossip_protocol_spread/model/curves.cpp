@@ -40,8 +40,6 @@ std::optional<Curve> expected_band(const Outcome& outcome) {
 std::vector<Curve> curves_of(const Outcome& outcome) {
   std::vector<Curve> all = curves_by_fanout(outcome);
   if (outcome.has_noticed() && !outcome.run_fanout) all.insert(all.begin(), current_curve(outcome));
-  // These goals draw their terms in the chart, which is enough to compare with.
-  if (outcome.has_goal_settings()) return all;
   // The theory waits for a run, so that it can't spoil a prediction, and makes way for a third.
   if ((all.empty() && !outcome.has_started) || all.size() > 2) return all;
   if (auto band = expected_band(outcome)) all.push_back(std::move(*band));

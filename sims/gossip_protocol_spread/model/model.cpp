@@ -36,10 +36,6 @@ void GossipProtocolSpread::declare() {
   declare_crashes();
 }
 
-Control& GossipProtocolSpread::unless_goal_sets(Control& setting) {
-  return setting.when([this] { return !outcome_.has_goal_settings(); }, texts::set_by_goal);
-}
-
 void GossipProtocolSpread::declare_main_controls() {
   controls_.slider("fanout", texts::fanout, outcome_.settings.fanout, {1, highest_fanout, 1})
       .shown(Shown::main)
@@ -61,13 +57,12 @@ void GossipProtocolSpread::declare_settings() {
   controls_.slider("round-time", texts::round_time, values.round_seconds, {1, 5, 0.1})
       .shown(Shown::never)
       .effect(Effect::applies_from_now_on);
-  unless_goal_sets(controls_.choice("exchange", texts::exchange, values.exchange, exchanges))
+  controls_.choice("exchange", texts::exchange, values.exchange, exchanges)
       .effect(Effect::resets_scene);
-  unless_goal_sets(
-      controls_.slider("nodes", texts::nodes, values.nodes, {specified_nodes, 2000, 1}))
+  controls_.slider("nodes", texts::nodes, values.nodes, {specified_nodes, 2000, 1})
       .effect(Effect::resets_scene)
       .on_change([&values] { values.down_number = std::min(values.down_number, values.nodes); });
-  unless_goal_sets(controls_.slider("loss", texts::loss, values.loss_percent, {0, 80, 5}))
+  controls_.slider("loss", texts::loss, values.loss_percent, {0, 80, 5})
       .effect(Effect::applies_from_now_on)
       .on_change([this] {
         // Results from another loss rate can't be compared.
@@ -79,10 +74,7 @@ void GossipProtocolSpread::declare_settings() {
   controls_.toggle("rumor", texts::rumor, values.is_flood)
       .shown(Shown::never)
       .effect(Effect::resets_scene)
-      .when([this] { return settings().fits_links() && !outcome_.has_goal_settings(); },
-            [this] {
-              return outcome_.has_goal_settings() ? texts::set_by_goal : texts::rumor_needs;
-            });
+      .when([this] { return settings().fits_links(); }, texts::rumor_needs);
 }
 
 void GossipProtocolSpread::declare_experiments() {
@@ -100,7 +92,7 @@ void GossipProtocolSpread::declare_scene_controls() {
   Control& crashed =
       controls_.slider("down-node", texts::down_node, outcome_.settings.down_number, {});
   crashed.range = [this] { return Range{1, static_cast<double>(settings().nodes), 1}; };
-  unless_goal_sets(crashed).shown(Shown::in_scene).on_change([this] { reset_scene(); });
+  crashed.shown(Shown::in_scene).on_change([this] { reset_scene(); });
   controls_.button("broadcast", texts::broadcast, [this] { send_broadcast(); }).shown(Shown::never);
 
   // Reset presses this, so the curves stay and the next run picks new peers.
@@ -147,8 +139,7 @@ void GossipProtocolSpread::clear_run() {
 void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
   end_messages();
   if (outcome_.has_started) clear_run();
-  // An attempt to stop the news isn't a run to compare fanouts by.
-  outcome_.run_fanout = outcome_.goal == Goal::stop ? 0 : settings().fanout;
+  outcome_.run_fanout = settings().fanout;
   outcome_.tried_fanout = settings().fanout;
   outcome_.tried_loss_percent = settings().loss_percent;
   outcome_.spread = GossipRun{settings().options()};
@@ -168,8 +159,7 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
 }
 
 void GossipProtocolSpread::start_or_resume() {
-  if (!outcome_.is_running() || outcome_.spread.complete() || outcome_.needs_new_attempt())
-    return start();
+  if (!outcome_.is_running() || outcome_.spread.complete()) return start();
   outcome_.is_paused = false;
 }
 
@@ -222,8 +212,6 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
     outcome_.spread.run_round(rng_, outcome_.source, outcome_.picks);
   }
   outcome_.picks.clear();
-  const bool ends_head_start = outcome_.goal == Goal::stop && outcome_.spread.round() == head_start;
-  if (ends_head_start && !outcome_.spread.complete()) outcome_.is_paused = true;
   const RoundCost cost{outcome_.spread.round(), outcome_.spread.contacts().size(),
                        settings().exchange};
   if (cost.exchange == Exchange::pull) outcome_.pulls += cost.messages;
@@ -279,7 +267,7 @@ void GossipProtocolSpread::apply_settings() {
     if (!outcome_.spread.complete()) {
       if (outcome_.spread.round() == 0 && outcome_.run_fanout != 0)
         outcome_.run_fanout = settings().fanout;
-      if (!outcome_.is_readers_turn()) outcome_.tried_fanout = settings().fanout;
+      outcome_.tried_fanout = settings().fanout;
       outcome_.tried_loss_percent = settings().loss_percent;
     }
     expect(expected_curve(settings().exchange, outcome_.spread.live(), settings().fanout,
@@ -323,7 +311,12 @@ double GossipProtocolSpread::time_scale() const {
                           (1 + settings().loss() / 2);
     return std::max(2.5, 0.7 * rounds);
   }
-  return settings().is_small() && outcome_.goal != Goal::stop ? 1 : 2;
+  return settings().is_small() ? 1 : 2;
+}
+
+// The deciding round counts even when it was started by hand, or a new run would replace its result unseen.
+bool GossipProtocolSpread::is_playing_run() const {
+  return outcome_.is_ticking() || (outcome_.spread.complete() && !outcome_.converged_in());
 }
 
 void GossipProtocolSpread::simulate(Milliseconds time) {

@@ -36,6 +36,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
 
   Milliseconds busy_for() const override;
   double time_scale() const override;
+  bool is_playing_run() const override;
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
 
@@ -57,7 +58,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void declare_experiments();
   void declare_scene_controls();
 
-  Control& unless_goal_sets(Control& setting);
   void clear_run();
   /// This node notices the crash, or else a random one.
   void start(std::optional<std::uint32_t> source = {});

@@ -30,25 +30,6 @@ bool Settings::fits_links() const {
          exchange == Exchange::push && loss_percent == 0;
 }
 
-Settings Settings::for_goal(Goal goal) const {
-  if (goal != Goal::scale && goal != Goal::stop) return *this;
-  Settings kept;
-  if (goal == Goal::scale) {
-    kept.nodes = many_nodes;
-    kept.stops_at_convergence = true;
-  } else {
-    if (is_small()) kept.nodes = nodes;
-    kept.loss_percent = loss_percent;
-  }
-  if (down_number <= kept.nodes) kept.down_number = down_number;
-  return kept;
-}
-
-bool Outcome::misses_terms() const {
-  const auto rounds = converged_in();
-  return goal == Goal::scale && rounds && (*rounds > deadline || peak() > traffic_limit);
-}
-
 // --- The run
 
 bool Outcome::is_running() const {
@@ -59,7 +40,7 @@ bool Outcome::is_running() const {
 }
 
 bool Outcome::can_start() const {
-  if (!is_running() || needs_new_attempt()) return true;
+  if (!is_running()) return true;
   return !is_ticking() && (settings.is_automatic || converged_in());
 }
 
@@ -203,32 +184,12 @@ std::uint32_t Outcome::crashed_with_news() const {
   return count;
 }
 
-bool Outcome::is_in_head_start() const {
-  if (goal != Goal::stop || converged_in()) return false;
-  return spread.round() < head_start || (spread.round() == head_start && !is_between_rounds());
-}
-
-std::uint32_t Outcome::informed_in_head_start() const {
-  std::uint32_t count = spread.history()[head_start];
-  for (const Crash& crash : crashes) count += crash.round == head_start && crash.had_news;
-  return count;
-}
-
 Verdict Outcome::verdict() const {
   if (crashes.empty()) return Verdict::none;
   if (converged_in()) return Verdict::survived;
   // A delayed message can still bring the news back.
   const bool is_gone = is_over() && spread.informed() == 0 && in_flight.empty();
   return is_gone ? Verdict::stopped : Verdict::none;
-}
-
-std::uint32_t Outcome::first_survivor() const {
-  std::uint32_t first = 0;
-  for (std::uint32_t node = 0; node < nodes.size(); ++node) {
-    if (!knows(first) || (knows(node) && nodes[node].heard_round < nodes[first].heard_round))
-      first = node;
-  }
-  return first;
 }
 
 // --- Comparisons
@@ -238,7 +199,7 @@ std::uint32_t Outcome::rounds_with(std::uint32_t fanout) const {
 }
 
 bool Outcome::has_untried_settings() const {
-  return (converged_in() || verdict() == Verdict::stopped || is_readers_turn()) &&
+  return (converged_in() || verdict() == Verdict::stopped) &&
          (settings.fanout != tried_fanout || settings.loss_percent != tried_loss_percent);
 }
 

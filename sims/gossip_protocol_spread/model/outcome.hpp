@@ -28,15 +28,6 @@ constexpr std::uint32_t largest_drawn = 24;  // larger clusters record no messag
 constexpr std::uint32_t highest_fanout = 4;
 constexpr std::uint32_t most_crashes = 4;  // by the reader, in one run
 
-enum class Goal { none, spread, scale, stop };
-
-// The terms of Goal::scale. Fanout 2 nearly always misses the deadline, and fanout 4 breaks the limit.
-constexpr std::uint32_t many_nodes = 1000;
-constexpr std::uint32_t deadline = 9;          // in rounds
-constexpr std::uint32_t traffic_limit = 3000;  // messages per round
-// Goal::stop waits for the reader after this many rounds. With fanout 1, at most four nodes know by then.
-constexpr std::uint32_t head_start = 2;
-
 constexpr Milliseconds messages_end = 1100ms;  // into a round
 constexpr Milliseconds held_at = 300ms;        // every message has left, and none has arrived
 constexpr Milliseconds request_latency = 450ms;
@@ -67,8 +58,6 @@ struct Settings {
   bool holds_messages() const { return drop_budget > 0 && !is_flood; }
   /// Whether this is the cluster that the fixed links were laid out for.
   bool fits_links() const;
-  /// These settings, as far as the goal can be played with them.
-  Settings for_goal(Goal goal) const;
   /// What the core's algorithms are run with.
   GossipRun::Options options() const {
     return {.nodes = nodes,
@@ -158,13 +147,6 @@ enum class Verdict { none, stopped, survived };
 
 struct Outcome {
   Settings settings;
-  Settings readers_settings;  // set aside while a goal has its own
-  Goal goal = Goal::none;
-
-  /// Whether the goal fixes the cluster and its network.
-  bool has_goal_settings() const { return goal == Goal::scale || goal == Goal::stop; }
-  /// Whether the run has converged too late for Goal::scale, or with too much traffic.
-  bool misses_terms() const;
 
   // --- The run
 
@@ -264,29 +246,15 @@ struct Outcome {
 
   std::vector<Crash> crashes;
 
-  bool allows_crashes() const { return goal == Goal::stop || settings.is_playable(); }
   std::uint32_t crashes_left() const {
     return most_crashes - static_cast<std::uint32_t>(crashes.size());
   }
   /// Null unless the reader crashed this node.
   const Crash* crash_of(std::uint32_t node) const;
   std::uint32_t crashed_with_news() const;
-  /// Whether Goal::stop has yet to let the reader crash nodes.
-  bool is_in_head_start() const;
-  bool is_readers_turn() const {
-    return goal == Goal::stop && is_spreading() && !is_in_head_start() && !is_ticking();
-  }
-  /// Whether the reader is done with this attempt at Goal::stop, though the news is still spreading.
-  bool needs_new_attempt() const {
-    return goal == Goal::stop && (crashes_left() == 0 || has_untried_settings());
-  }
-  /// How many nodes knew when the head start ended, which it must have.
-  std::uint32_t informed_in_head_start() const;
   /// Whether the news is out, but hasn't reached every live node.
   bool is_spreading() const { return is_running() && has_noticed() && !converged_in(); }
   Verdict verdict() const;
-  /// The live node that has known the longest. Some live node must know.
-  std::uint32_t first_survivor() const;
 
   // --- Comparisons
 
@@ -299,7 +267,7 @@ struct Outcome {
 
   /// How many rounds that run took, or 0 if there is none.
   std::uint32_t rounds_with(std::uint32_t fanout) const;
-  /// Whether the fanout or the loss rate has changed since the run converged, was stopped or began to wait for crashes.
+  /// Whether the fanout or the loss rate has changed since the run converged or was stopped.
   bool has_untried_settings() const;
   /// A fanout other than this one that has a finished run: that of the run on screen, or else the lowest.
   std::optional<std::uint32_t> fanout_to_compare_with(std::uint32_t fanout) const;

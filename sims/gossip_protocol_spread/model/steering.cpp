@@ -30,19 +30,16 @@ std::uint32_t last_uninformed(const Outcome& outcome) {
 
 void GossipProtocolSpread::declare_steering() {
   Settings& values = outcome_.settings;
-  unless_goal_sets(controls_.toggle("stop-at-convergence", texts::stop_at_convergence,
-                                    values.stops_at_convergence))
+  controls_.toggle("stop-at-convergence", texts::stop_at_convergence, values.stops_at_convergence)
       .shown(Shown::never);
-  unless_goal_sets(
-      controls_.slider("drop-budget", texts::drop_budget, values.drop_budget, {0, 8, 1}))
+  controls_.slider("drop-budget", texts::drop_budget, values.drop_budget, {0, 8, 1})
       .shown(Shown::never)
       .on_change([this] {
         outcome_.drops_used = 0;
         release_messages();
       });
   const auto can_switch = [this] {
-    return outcome_.is_running() && !outcome_.is_ticking() && !settings().is_small() &&
-           !outcome_.has_goal_settings();
+    return outcome_.is_running() && !outcome_.is_ticking() && !settings().is_small();
   };
   const auto why_not = [this] {
     return outcome_.spread.complete() ? texts::all_informed : texts::cannot_switch;

@@ -16,7 +16,6 @@ enum class Situation {
   // Between runs.
   opening,
   started_over,
-  goal_begun,
   broadcast_sent,
   fanout_to_try,
   settings_to_try,
@@ -31,8 +30,6 @@ enum class Situation {
   all_know,
 
   // The reader tries to stop it.
-  head_start,
-  readers_turn,
   crashed_informed_node,
   crashed_uninformed_node,
   gossip_goes_on,
@@ -54,8 +51,7 @@ LastMove last_move_in(const Model& model) {
   if (!control) return LastMove::other;
   if (matches_any(control->id, "start,start-at-*,next-round,auto,crash-*,clear-run"))
     return LastMove::played;
-  if (control->declared_effect == Effect::resets_scene ||
-      matches_any(control->id, "down-node,goal-*,leave-goal"))
+  if (control->declared_effect == Effect::resets_scene || control->id == "down-node")
     return LastMove::changed_cluster;
   return control->declared_effect ? LastMove::changed_rule : LastMove::other;
 }
@@ -63,25 +59,17 @@ LastMove last_move_in(const Model& model) {
 Situation situation_after_run(const Outcome& outcome) {
   if (!outcome.crashes.empty()) return Situation::round_in_flight;
   if (outcome.has_died_out()) return Situation::flood_missed_nodes;
-  // The goal on 1,000 nodes compares a run with its own terms instead.
-  if (outcome.run_fanout == 0 || outcome.goal == Goal::scale) return Situation::converged;
+  if (outcome.run_fanout == 0) return Situation::converged;
   return outcome.fanout_to_compare_with(outcome.run_fanout) ? Situation::fanouts_compared
                                                             : Situation::converged;
 }
 
 std::optional<Situation> situation_of_crashes(const Outcome& outcome) {
-  if (outcome.is_ticking() && !outcome.crashes.empty()) return Situation::gossip_goes_on;
-  if (outcome.converged_in()) return std::nullopt;
-  if (outcome.is_ticking() && outcome.is_in_head_start()) return Situation::head_start;
-  if (outcome.is_ticking()) return std::nullopt;
-  if (!outcome.crashes.empty() && outcome.crashes.back().round == outcome.spread.round()) {
-    return outcome.crashes.back().had_news ? Situation::crashed_informed_node
-                                           : Situation::crashed_uninformed_node;
-  }
-  if (outcome.goal != Goal::stop || outcome.spread.round() != head_start) return std::nullopt;
-  if (outcome.is_in_head_start()) return Situation::head_start;
-  if (outcome.informed_in_head_start() > most_crashes) return std::nullopt;  // the goal is lost
-  return Situation::readers_turn;
+  if (outcome.crashes.empty()) return std::nullopt;
+  if (outcome.is_ticking()) return Situation::gossip_goes_on;
+  const Crash& latest = outcome.crashes.back();
+  if (outcome.converged_in() || latest.round != outcome.spread.round()) return std::nullopt;
+  return latest.had_news ? Situation::crashed_informed_node : Situation::crashed_uninformed_node;
 }
 
 Situation situation_in_run(const Outcome& outcome) {
@@ -106,7 +94,6 @@ bool has_fanout_to_try(const Outcome& outcome) {
 Situation situation_before_run(const Outcome& outcome, LastMove move) {
   if (outcome.active_broadcast()) return Situation::broadcast_sent;
   if (has_fanout_to_try(outcome)) return Situation::fanout_to_try;
-  if (outcome.has_goal_settings()) return Situation::goal_begun;
   return move == LastMove::changed_cluster ? Situation::started_over : Situation::opening;
 }
 
@@ -133,14 +120,6 @@ std::string rule_with_loss(const Settings& settings) {
 // The same words for the eye and the ear.
 Narration plain(const std::string& status) {
   return {.status = {status}, .spoken = status};
-}
-
-// A goal that overrides the reader's settings says why.
-Text goal_opening(const Outcome& outcome) {
-  if (outcome.goal == Goal::scale) return texts::goal_scale_begun;
-  const Settings& own = outcome.readers_settings;
-  const bool fits = own.is_small() && own.exchange == Exchange::push && !own.is_flood;
-  return fits ? texts::goal_stop_begun : texts::goal_stop_moved;
 }
 
 Narration next_fanout(const Outcome& outcome) {
@@ -189,9 +168,8 @@ Narration run_result(const std::string& status, const Outcome& outcome) {
 }
 
 // A listener needs the informed nodes' names to choose among them, once the round's messages have arrived.
-Narration readers_move(Text sentence, const Outcome& outcome) {
-  const std::uint32_t latest = outcome.crashes.empty() ? 0 : outcome.crashes.back().node;
-  const std::string status = fill(sentence, {{"node", name_of(latest)},
+Narration crash_news(Text sentence, const Outcome& outcome) {
+  const std::string status = fill(sentence, {{"node", name_of(outcome.crashes.back().node)},
                                              {"count", outcome.shown_informed()},
                                              {"left", outcome.crashes_left()}});
   if (!outcome.is_between_rounds()) return {.status = {status}, .spoken = ""};
@@ -216,8 +194,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::started_over:
       return plain(
           fill(texts::started_over, {{"nodes", settings.nodes}, {"down", settings.down_number}}));
-    case Situation::goal_begun:
-      return plain(fill(goal_opening(outcome), {{"nodes", settings.nodes}}));
     case Situation::broadcast_sent:
       return plain(about_broadcast(outcome));
     case Situation::fanout_to_try:
@@ -241,15 +217,10 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::all_know:
       return round_news(texts::newest_tell, outcome);
 
-    case Situation::head_start:
-      return plain(
-          fill(texts::head_start, {{"node", name_of(outcome.source)}, {"rounds", head_start}}));
-    case Situation::readers_turn:
-      return readers_move(texts::your_turn, outcome);
     case Situation::crashed_informed_node:
-      return readers_move(texts::crashed_informed, outcome);
+      return crash_news(texts::crashed_informed, outcome);
     case Situation::crashed_uninformed_node:
-      return readers_move(texts::crashed_uninformed, outcome);
+      return crash_news(texts::crashed_uninformed, outcome);
     case Situation::gossip_goes_on:
       return plain(joined(about_crashes(outcome), texts::survivors_gossip));
     case Situation::stopped:

@@ -42,7 +42,7 @@ std::string with_note_on_replies(std::string message_count, const Outcome& outco
 std::vector<std::string> about_run(const Outcome& outcome) {
   std::vector<std::string> items;
   if (!outcome.crashes.empty()) items.push_back(about_crashes(outcome));
-  if (outcome.allows_crashes() && outcome.is_spreading() && outcome.is_between_rounds())
+  if (outcome.settings.is_playable() && outcome.is_spreading() && outcome.is_between_rounds())
     items.push_back(about_informed(outcome));
   items.push_back(counter_text(outcome));
   if (outcome.converged_in()) {

@@ -111,22 +111,6 @@ void draw_legend(Board& board, Box plot, const std::vector<Curve>& curves) {
   for (const Curve& curve : curves) draw_name(board, cut_top(legend, pitch), curve);
 }
 
-// The deadline to reach every node by, or the most informed nodes that the reader's crashes can stop.
-void draw_goal_line(Board& board, const Plot& plot, Goal goal) {
-  const Type type{.color = board.hue(Color::bad).text};
-  const auto draw = [&](const Route& line, Side side, Flush flush, const std::string& words) {
-    board.dashes(line, type.color, 2, 8, 6);
-    board.text(beside(Box::around(line.at(1), 0, 0), side, 0.35f, flush), words, type);
-  };
-  if (goal == Goal::scale) {
-    draw({plot.at(deadline, 0), plot.at(deadline, plot.live)}, Side::above, Flush::center,
-         with_count(texts::deadline_mark, deadline));
-  } else if (goal == Goal::stop) {
-    draw({plot.at(0, most_crashes), plot.at(plot.last_round, most_crashes)}, Side::below,
-         Flush::end, with_count(texts::crashes_mark, most_crashes));
-  }
-}
-
 }  // namespace
 
 void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
@@ -144,7 +128,7 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
   // Only the levels near the middle have to fit beside the title.
   const float level_width = board.measure(number_text(std::ceil(0.7f * live))).x;
   cut_left(box, std::max(unit.width + 0.4f * em, title.width + level_width) + 0.9f * em);
-  cut_top(box, outcome.goal == Goal::scale ? 1.35f * unit.height : unit.height / 2);
+  cut_top(box, unit.height / 2);
   cut_right(box, 1.1f * em);
   const Plot plot{.box = box,
                   .last_round = board.canvas().tween("last-round", static_cast<float>(rounds)),
@@ -179,10 +163,9 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
     draw_tick(round, {.color = board.theme().text_soft, .is_bold = false});
   board.line({box.top_left(), plot.at(0, 0), box.bottom_right()}, board.theme().text_soft, 1.5f);
 
-  draw_goal_line(board, plot, outcome.goal);
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
     draw_curve(board, plot, *curve, outcome);
-  if (!curves.empty() && outcome.goal != Goal::stop) draw_legend(board, box, curves);
+  if (!curves.empty()) draw_legend(board, box, curves);
 }
 
 }  // namespace microsims::gossip_sim

@@ -73,7 +73,7 @@ touch::Action crash_action(const Outcome& outcome, std::uint32_t node) {
 // The rows are too close for it to hang between them, so it covers the token's lower edge.
 Chips move_chips(const Drawing& drawing, std::uint32_t node) {
   const auto& [board, plan, grid, outcome] = drawing;
-  if (outcome.goal == Goal::stop || outcome.shown(node) == NodeStatus::down) return {};
+  if (outcome.shown(node) == NodeStatus::down) return {};
   Chip chip{
       texts::probe, {{start_at_id(node), {}}, about_node(texts::touch_notice, node)}, Color::read};
   if (outcome.is_running() && !outcome.converged_in())
@@ -81,14 +81,13 @@ Chips move_chips(const Drawing& drawing, std::uint32_t node) {
   return {{chip}, Side::below, -0.84f * grid.radius() - 0.5f * board.em()};
 }
 
-// The goal of stopping the news says that a tap crashes a node. One that has crashed keeps its
-// element, and so the focus.
-void offer_crash(const Drawing& drawing, std::uint32_t node) {
+// A touch on a node that is down says so. One that the reader crashed keeps its element, and so the focus.
+void explain_crash(const Drawing& drawing, std::uint32_t node) {
   const auto& [board, plan, grid, outcome] = drawing;
   const Box token = grid.token(node);
   if (node == outcome.settings.down())
     return board.explain_inert(token, about_node(texts::pick_down, node));
-  if (outcome.goal == Goal::stop || outcome.crash_of(node))
+  if (outcome.crash_of(node))
     touch::tap(board.canvas(), board.model(), board.to_canvas(token), crash_action(outcome, node));
 }
 
@@ -107,7 +106,7 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
       drawing.outcome.knows(node))
     board.disc(drawing.grid.token(node).center(), 1.14f * radius,
                {0, board.hue(Color::read).fill, 0.14f * radius});
-  const bool has_moves = board.shows(Part::details) && drawing.outcome.allows_crashes() &&
+  const bool has_moves = board.shows(Part::details) && drawing.outcome.settings.is_playable() &&
                          board.offers({crash_id(0), {}});
   const Chips chips = has_moves ? move_chips(drawing, node) : pick_chips(drawing, room, node);
   const bool is_sign_covered = has_moves && !chips.all.empty() && shows_chips(board, chips);
@@ -122,7 +121,7 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
                       .color = color,
                       .health = status == NodeStatus::down ? Health::down : Health::up,
                       .chips = chips});
-  if (has_moves) offer_crash(drawing, node);
+  if (has_moves) explain_crash(drawing, node);
   const Point corner = at + Point{0.8f, -0.8f} * radius;
   const Pen::Scope noun = board.as_noun(color);
   if (status == NodeStatus::down) {
@@ -245,7 +244,7 @@ void draw_cluster(const Drawing& drawing, const Box& area) {
 
   draw_messages(drawing, room, [&] {
     for (std::uint32_t node = 0; node < grid.size(); ++node) draw_node(drawing, room, node);
-    if (board.shows(Part::details) && !outcome.has_goal_settings()) {
+    if (board.shows(Part::details)) {
       draw_marker(drawing, "down-node", down_box, down, texts::touch_down, Color::bad,
                   outcome.settings.down(), [](std::uint32_t node) {
                     return Command{"down-node", node + 1.};

@@ -41,13 +41,6 @@ void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shif
             [&](std::uint32_t node) { return color_of(drawing.outcome.shown(node)); });
 }
 
-// Once every node knows, the counter says whether that is good news.
-ImU32 counter_ink(const Board& board, const Outcome& outcome) {
-  if (!outcome.converged_in()) return 0;
-  const bool has_lost = outcome.goal == Goal::stop || outcome.misses_terms();
-  return board.hue(has_lost ? Color::bad : Color::good).text;
-}
-
 void draw_counter(const Drawing& drawing, const Box& line) {
   const auto& [board, plan, grid, outcome] = drawing;
   const std::string counter = counter_text(outcome);
@@ -55,8 +48,8 @@ void draw_counter(const Drawing& drawing, const Box& line) {
   const std::uint32_t live = outcome.spread.live();
   const std::string widest =
       fill(texts::counter, {{"round", 88}, {"informed", live}, {"live", live}});
-  Type type = board.shrunk_to_fit(widest, line.width - board.em(),
-                                  {Size::subhead, counter_ink(board, outcome)});
+  const ImU32 color = outcome.converged_in() ? board.hue(Color::good).text : 0;
+  Type type = board.shrunk_to_fit(widest, line.width - board.em(), {Size::subhead, color});
   type = board.shrunk_to_fit(counter, line.width - board.em(), type);
   board.text(inside(line, Side::left, 0.2f), counter, type);
 }
@@ -73,22 +66,14 @@ void draw_drop_controls(const Drawing& drawing, const Box& line) {
 
 // --- The figure
 
-// What came of the reader's crashes, or how many are left. Returns whether there is either to show.
-bool draw_crash_result(const Drawing& drawing, const Box& line) {
-  const auto& [board, plan, grid, outcome] = drawing;
+void draw_crash_result(Board& board, const Box& line, Verdict verdict) {
   // The stamp is taller than the line, and on a phone the counter is right below it.
   const Point at = Point{line.center()} - Point{0, 0.25f * board.em()};
-  if (outcome.verdict() == Verdict::stopped) {
+  if (verdict == Verdict::stopped) {
     draw_stamp(board, at, texts::stopped_stamp, Color::good);
-  } else if (outcome.verdict() == Verdict::survived) {
-    draw_stamp(board, at, texts::survivor_stamp);
-  } else if (outcome.goal == Goal::stop && !outcome.is_in_head_start() && outcome.is_spreading()) {
-    draw_text(board, line.center(), with_count(texts::crashes_left, outcome.crashes_left()),
-              Color::bad);
   } else {
-    return false;
+    draw_stamp(board, at, texts::survivor_stamp);
   }
-  return true;
 }
 
 // The key has room for three entries, so it explains only what is in the scene.
@@ -124,30 +109,23 @@ void draw_key(const Drawing& drawing, Box line) {
   }
 }
 
-// The run's busiest round, against the limit of the second goal.
-void draw_peak(Board& board, const Box& line, const Outcome& outcome) {
-  draw_meter(board, inside(line, Side::below, 0.2f), line.width - board.em(),
-             static_cast<float>(outcome.peak()) / traffic_limit,
-             outcome.peak() > traffic_limit ? Color::bad : Color::down, texts::peak_traffic,
-             fill(texts::spent, {{"used", outcome.peak()}, {"most", traffic_limit}}));
-}
-
 void draw_figure(const Drawing& drawing, Box area) {
   const auto& [board, plan, grid, outcome] = drawing;
-  // The goal of tuning the fanout is decided in the chart.
-  const float ground_share = outcome.goal == Goal::scale ? 0.6f : 1;
-  draw_nodes(drawing, cut_top(area, ground_share * board.stretch(plan.figure.ground_height)),
+  draw_nodes(drawing, cut_top(area, board.stretch(plan.figure.ground_height)),
              board.stretch(plan.figure.radius));
   const bool has_own_line = plan.figure.key_width == 0;
   Box key = cut_top(area, has_own_line ? 1.5f * board.em() : 0);
   Box line = cut_top(area, 0.9f * plan.counter_height);
   if (!has_own_line) key = cut_right(line, plan.figure.key_width);
-  if (!draw_crash_result(drawing, key)) draw_key(drawing, key);
+  if (outcome.verdict() == Verdict::none) {
+    draw_key(drawing, key);
+  } else {
+    draw_crash_result(board, key, outcome.verdict());
+  }
   draw_counter(drawing, line);
   if (outcome.settings.holds_messages())
     draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));
   cut_top(area, 0.2f * board.em());
-  if (outcome.goal == Goal::scale) draw_peak(board, cut_top(area, 2.6f * board.em()), outcome);
   draw_growth_chart(board, area, outcome);
 }
 

@@ -229,7 +229,6 @@ std::optional<Flight> flight_of(const Drawing& drawing, const Message& message) 
 }
 
 bool shows_gray_arrows(const Drawing& drawing) {
-  if (drawing.outcome.goal == Goal::stop) return false;
   // While the learner decides about held messages, the redundant ones would only be in the way.
   if (drawing.outcome.held_count() > 0) return false;
   // The story's tally counts them. In the figure, their envelopes and the status line say enough.

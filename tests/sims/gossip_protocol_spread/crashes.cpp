@@ -78,22 +78,15 @@ TEST_CASE("In free play, a tap only shows a node's chip, and a crash doesn't pau
   }
 }
 
-TEST_CASE("In the goal of stopping the news, a tap crashes a node, but only after the head start",
-          "[gossip-protocol-spread]") {
+TEST_CASE("Crashing every node that knows stops the news", "[gossip-protocol-spread]") {
   for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
     Tapper reader{size};
-    play::moves(*reader.session, "goal-stop fanout=1");
-    CHECK_FALSE(reader.tap_node(0));
-    play::moves(*reader.session, "start +2800");
-    CHECK_FALSE(play::enabled(reader.session->model(), "crash-1"));
-    reader.wait();
-    CHECK_THAT(reader.status().news, HasSentence(texts::your_turn, {{"count", 4}}));
-    CHECK_THAT(play::narrated(*reader.session).response().value_or(""),
-               HasSentence(texts::who_knows));
+    play::moves(*reader.session, "fanout=1 next-round next-round next-round ...");
     for (std::uint32_t node = 0; node < 12; ++node) {
-      if (reader.outcome().knows(node)) REQUIRE(reader.tap_node(node));
+      if (!reader.outcome().knows(node)) continue;
+      CHECK_FALSE(reader.tap_node(node));
+      REQUIRE(reader.tap(stage_texts::crash_chip));
     }
-    CHECK_FALSE(reader.tap_node(reader.outcome().source));
     CHECK_FALSE(reader.session->model().moving());
     CHECK(reader.status().news == fill(texts::stopped, {{"round", 2}}));
     CHECK(play::scene_shows(*reader.session, texts::stopped_stamp, size));

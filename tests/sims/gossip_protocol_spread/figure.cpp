@@ -87,11 +87,8 @@ class GossipReader {
     const int number = command.value ? static_cast<int>(std::get<double>(*command.value)) : 0;
     if (command.id == "fanout") tally_.fanout = number;
     if (command.id == "down-node") tally_.rounds_by_fanout.clear();
-    if (matches_any(command.id, "goal-*,leave-goal")) change_goal(command.id);
     const bool picks_source = command.id.starts_with("start-at-");
-    const bool is_given_up = goal_ == "goal-stop" && model().outcome().spread.round() <
-                                                         static_cast<std::uint32_t>(tally_.round);
-    const bool has_ended = tally_.final_round > 0 || tally_.informed.empty() || is_given_up;
+    const bool has_ended = tally_.final_round > 0 || tally_.informed.empty();
     const bool restarts = picks_source || (command.id == "start" && has_ended);
     if (restarts || is_listed(command.id, "down-node,clear-run")) tally_.clear();
     if (command.id.starts_with("crash-")) {
@@ -102,14 +99,6 @@ class GossipReader {
       tally_.add_round(model().outcome().spread.contacts());
     }
     last_seen_ = model().copy();
-  }
-
-  void change_goal(const std::string& goal) {
-    const bool keeps_cluster = !is_listed(goal_, "goal-scale,goal-stop");
-    goal_ = goal;
-    if (goal == "leave-goal" && keeps_cluster) return;
-    tally_.clear();
-    tally_.live = goal == "goal-scale" ? 999 : 11;
   }
 
   // A wait can span several automatic rounds, so this watches them on a copy.
@@ -162,7 +151,6 @@ class GossipReader {
     if_said(texts::tell, {{"count", tally_.fanout}});
     if_said(texts::round_summary,
             {{"round", tally_.round}, {"senders", tally_.senders}, {"count", gain}});
-    if_said(texts::your_turn, {{"count", tally_.count()}});
     for (const Text turn : {texts::crashed_informed, texts::crashed_uninformed}) {
       if_said(turn, {{"left", 4 - tally_.crashed.size()}});
       if (model().outcome().is_between_rounds()) if_said(turn, {{"count", tally_.count()}});
@@ -182,19 +170,7 @@ class GossipReader {
   }
 
   void check_goal() {
-    const std::string verdict = figure_.goals().status.sentence;
-    const auto says = [&](Text sentence, distributed::NamedValues values = {}) {
-      return HasSentence(sentence, values).match(verdict);
-    };
-    if (says(texts::goal_spread_met)) CHECK(tally_.count() == tally_.live);
-    if (says(texts::goal_scale_met))
-      CHECK((tally_.count() == 999 && tally_.final_round <= 9 && tally_.peak <= 3000));
-    if (says(texts::goal_scale_slow))
-      CHECK(says(texts::goal_scale_slow, {{"round", tally_.final_round}}));
-    if (says(texts::goal_scale_busy)) CHECK(says(texts::goal_scale_busy, {{"peak", tally_.peak}}));
-    if (says(texts::goal_stop_met)) CHECK((tally_.informed.empty() && tally_.round >= 2));
-    if (says(texts::goal_stop_outnumbered) || says(texts::goal_stop_survivor))
-      CHECK_FALSE(tally_.informed.empty());
+    if (figure_.has_won()) CHECK(tally_.count() == tally_.live);
   }
 
   bool cites_a_real_run(Text comparison, const std::string& said) const {
@@ -210,7 +186,6 @@ class GossipReader {
   play::Figure& figure_;
   std::unique_ptr<Model> last_seen_;
   PencilTally tally_;
-  std::string goal_;  // the last command that started or left one
 };
 
 }  // namespace
@@ -270,9 +245,19 @@ TEST_CASE("After a run, the status line and the theory follow the settings",
   CHECK(figure.said() == texts::applies_next.view());
 }
 
-TEST_CASE("A second press of Start Gossip doesn't skip the run", "[gossip-protocol-spread]") {
-  const auto session = play::open(*find_sim("gossip-protocol-spread"), "");
-  press(*session, "start");
-  CHECK_FALSE(session->skip_until_enabled("start"));
-  CHECK(spread_of(*session).round() == 0);
+TEST_CASE("A press on the gray Start Gossip never skips the run", "[gossip-protocol-spread]") {
+  for (const bool is_automatic : {true, false}) {
+    const auto session = play::open(*find_sim("gossip-protocol-spread"), "");
+    set(*session, "auto", is_automatic ? "true" : "false");
+    press(*session, "start");
+    int presses = 0;
+    for (; !play::enabled(session->model(), "start"); ++presses) {
+      const Milliseconds before = session->model().now();
+      REQUIRE_FALSE(session->skip_until_enabled("start"));
+      REQUIRE(session->model().now() == before);
+      if (!session->model().moving()) press(*session, "next-round");
+      REQUIRE_FALSE(session->advance(0.1));
+    }
+    CHECK((presses > 40 && spread_of(*session).complete()));
+  }
 }

@@ -2,26 +2,19 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
-#include <map>
 
 #include "../goal_play.hpp"
 #include "played.hpp"
-#include "stage/cast/board.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;
 
 namespace {
 
-// Reads the nodes one by one, as they are drawn, and remembers the fanout of each round.
+// Reads the nodes one by one, as they are drawn.
 class GossipOnlooker {
  public:
   explicit GossipOnlooker(play::Figure& figure) : figure_(figure) {}
-
-  void note_fanout() {
-    if (round() == 0) fanout_from_round_.clear();
-    fanout_from_round_[round() + 1] = outcome().settings.fanout;
-  }
 
   void look() {
     informed_.clear();
@@ -38,19 +31,25 @@ class GossipOnlooker {
     const bool plays_on = outcome().settings.is_automatic && !outcome().is_paused;
     return all_know() && !(plays_on && figure_.session().model().moving());
   }
-  bool is_tuned() const { return live_ == 999 && all_know() && round() <= 9 && peak() <= 3000; }
-  bool is_stopped() const {
-    return round() >= 2 && informed_.empty() && outcome().settings.live() - live_ <= 4 &&
-           !figure_.session().model().moving();
+  bool has_kept_secret() const {
+    return figure_.session().tasks().attempt().was_attacked && !distributed::contains(informed_, 5);
+  }
+  // A round costs two messages for each node that tells, or that asks.
+  bool has_kept_budget() const {
+    std::uint32_t spent = 0;
+    std::size_t rounds = 0;
+    for (const Mark& mark : figure_.session().tasks().attempt().marks) {
+      if (!is_listed(mark.id, "push-round,pull-round")) continue;
+      const std::uint32_t knew = outcome().spread.history()[rounds++];
+      spent += 2 * (mark.id == "push-round" ? knew : 999 - knew);
+    }
+    return all_know() && outcome().is_between_rounds() && spent <= 2100;
   }
 
   void check_sentences() const {
     check_description();
     check_status();
-    check_verdict();
   }
-
-  const std::vector<int>& informed() const { return informed_; }
 
  private:
   const gossip_sim::Outcome& outcome() const {
@@ -66,15 +65,6 @@ class GossipOnlooker {
     for (const int node : informed_) last = std::max(last, outcome().nodes[node].heard_round);
     for (const gossip_sim::Crash& crash : outcome().crashes) last = std::max(last, crash.round);
     return last;
-  }
-
-  std::uint32_t peak() const {
-    std::uint32_t most = 0;
-    for (std::uint32_t each = 1; each <= round(); ++each) {
-      const std::uint32_t fanout = std::prev(fanout_from_round_.upper_bound(each))->second;
-      most = std::max(most, fanout * outcome().spread.history()[each - 1]);
-    }
-    return most;
   }
 
   static void if_said(const std::string& said, Text sentence, distributed::NamedValues values) {
@@ -108,64 +98,28 @@ class GossipOnlooker {
       CHECK(play::enabled(figure_.session().model(), "start"));
     if (said.ends_with(phrase({fanout, "."})) && HasSentence(texts::try_fanout).match(said))
       CHECK_FALSE(outcome().results.contains(fanout));
-    for (const Text turn : {texts::your_turn, texts::crashed_informed, texts::crashed_uninformed})
+    for (const Text turn : {texts::crashed_informed, texts::crashed_uninformed})
       if_said(said, turn, {{"count", informed_.size()}});
     if_said(said, texts::converged, {{"live", informed_.size()}, {"rounds", counted_round()}});
     if_said(said, texts::survived, {{"live", informed_.size()}, {"round", counted_round()}});
   }
 
-  void check_verdict() const {
-    const tasks::Status verdict = figure_.goals().status;
-    const std::vector<int> numbers = play::whole_numbers_in(verdict.sentence);
-    if (verdict.key.view() == texts::goal_scale_slow.view() ||
-        verdict.key.view() == texts::goal_scale_unlucky.view())
-      CHECK((numbers[0] == static_cast<int>(counted_round()) && numbers[0] > 9));
-    if (verdict.key.view() == texts::goal_scale_busy.view())
-      CHECK((numbers[0] == static_cast<int>(peak()) && numbers[0] > 3000));
-    if (verdict.key.view() == texts::goal_stop_survivor.view())
-      CHECK(std::count(informed_.begin(), informed_.end(), numbers[0] - 1) == 1);
-    if (verdict.key.view() != texts::goal_stop_outnumbered.view()) return;
-    int knew = 0;
-    for (const int node : informed_) knew += outcome().nodes[node].heard_round <= 2;
-    for (const gossip_sim::Crash& crash : outcome().crashes)
-      knew += crash.had_news && outcome().nodes[crash.node].heard_round <= 2;
-    CHECK((numbers[1] == knew && knew > 4));
-  }
-
   play::Figure& figure_;
-  std::map<std::uint32_t, std::uint32_t> fanout_from_round_;
   std::vector<int> informed_;
   std::uint32_t live_ = 0;
 };
 
-// Crashes are aimed at the informed nodes, or random play would hardly ever stop the news.
 void check_gossip_goal(int number, const std::vector<std::string_view>& openings,
-                       bool (GossipOnlooker::*is_met)() const, const play::Ids& controls) {
+                       bool (GossipOnlooker::*is_met)() const, const play::Ids& controls = {}) {
   play::check_goal("gossip-protocol-spread", number, openings, [&](play::Figure& figure) {
     const auto onlooker = std::make_shared<GossipOnlooker>(figure);
-    figure.after_command = [onlooker](const Command&) { onlooker->note_fanout(); };
-    figure.check = [&figure, &controls, onlooker] {
-      onlooker->check_sentences();
-      figure.controls = controls;
-      for (const int node : onlooker->informed()) {
-        if (onlooker->informed().size() > 4 || node >= 12) break;
-        figure.controls.insert(figure.controls.end(), 3, gossip_sim::crash_id(node));
-      }
-    };
+    figure.controls = controls;
+    figure.check = [onlooker] { onlooker->check_sentences(); };
     return [onlooker, is_met] {
       onlooker->look();
       return (*onlooker.*is_met)();
     };
   });
-}
-
-bool has_pixel(play::Figure& figure, const Box& box, ImU32 color) {
-  for (int y = static_cast<int>(box.y); y < static_cast<int>(box.bottom()); ++y) {
-    for (int x = static_cast<int>(box.x); x < static_cast<int>(box.right()); ++x) {
-      if (figure.color_at({static_cast<float>(x), static_cast<float>(y)}) == color) return true;
-    }
-  }
-  return false;
 }
 
 }  // namespace
@@ -180,44 +134,17 @@ TEST_CASE("Gossip's first goal is won exactly when every live node knows",
                      "exchange", "loss", "crash-1", "crash-7"});
 }
 
-TEST_CASE("Gossip's second goal is won exactly when a run keeps to the deadline and the limit",
+TEST_CASE("Gossip's second goal is won exactly when the test leaves Node 6 uninformed",
           "[gossip-protocol-spread][at-random]") {
-  check_gossip_goal(2, {"start", "fanout=3,start", "fanout=4,start"}, &GossipOnlooker::is_tuned,
-                    {"start", "start", "next-round", "fanout", "auto", "clear-run"});
+  check_gossip_goal(2, {"", "cut-3-2=true", "cut-3-2=true,cut-10-9=true"},
+                    &GossipOnlooker::has_kept_secret);
 }
 
-TEST_CASE("Gossip's third goal is won exactly when no live node has the news",
+TEST_CASE("Gossip's third goal is won exactly when every node knows, within the budget",
           "[gossip-protocol-spread][at-random]") {
-  check_gossip_goal(3,
-                    {"start", "fanout=1,start", "auto=false,next-round,next-round,next-round",
-                     "fanout=1,auto=false,next-round,next-round,next-round",
-                     "leave-goal,nodes=16,loss=50,down-node=9,goal-stop,fanout=1,start"},
-                    &GossipOnlooker::is_stopped,
-                    {"start", "next-round", "fanout", "auto", "clear-run", "crash-1", "crash-7"});
-}
-
-TEST_CASE("Stopping the news has the same verdicts whichever node starts it or is spared",
-          "[gossip-protocol-spread]") {
-  for (const int source : {1, 2, 3, 5, 6, 7, 8, 9, 10, 11, 12}) {
-    // The last choice spares nobody.
-    for (std::size_t spared = 0; spared <= 4; ++spared) {
-      play::Figure figure{"gossip-protocol-spread", "?fanout=1", play::undrawn_figure};
-      figure.use(phrase({"goal-stop,start-at-", source}));
-      figure.settle();
-      GossipOnlooker onlooker{figure};
-      onlooker.look();
-      const std::vector<int>& knew = onlooker.informed();
-      for (std::size_t i = 0; i < knew.size(); ++i) {
-        if (i != spared) figure.use(gossip_sim::crash_id(knew[i]));
-      }
-      REQUIRE(figure.has_won() == (spared >= knew.size()));
-      if (figure.has_won()) continue;
-      figure.use("start");
-      figure.settle();
-      CHECK(figure.goals().status.sentence ==
-            gossip_sim::about_node(texts::goal_stop_survivor, knew[spared]));
-    }
-  }
+  const std::string early = "push-round,push-round,push-round,push-round,push-round,push-round";
+  check_gossip_goal(3, {"", early, early + ",push-round", early + ",pull-round,pull-round"},
+                    &GossipOnlooker::has_kept_budget);
 }
 
 TEST_CASE("After Reset, the status line offers only a fanout that the chart lacks",
@@ -230,27 +157,6 @@ TEST_CASE("After Reset, the status line offers only a fanout that the chart lack
   CHECK_THAT(figure.said(), HasSentence(texts::nobody_knows));
   figure.use("fanout=1");
   CHECK_THAT(figure.said(), HasSentence(texts::try_fanout, {{"now", 1}}));
-}
-
-TEST_CASE("A run that misses the deadline has a red counter, and nothing green in its chart",
-          "[gossip-protocol-spread]") {
-  play::Figure figure{"gossip-protocol-spread"};
-  figure.use("goal-scale,start");
-  figure.settle();
-  REQUIRE(figure.goals().status.key.view() == texts::goal_scale_slow.view());
-  const auto ink = [](cast::Color color) {
-    return light_theme().pieces[static_cast<std::size_t>(color)].text;
-  };
-  const auto counter = std::find_if(figure.drawn().begin(), figure.drawn().end(), [](auto& area) {
-    return HasSentence(texts::counter).match(area.words);
-  });
-  REQUIRE(counter != figure.drawn().end());
-  const Box line = counter->box;
-  const Box chart{0, line.bottom(), play::laptop_figure.x, play::laptop_figure.y - line.bottom()};
-  for (const Box& box : {line, chart}) {
-    CHECK(has_pixel(figure, box, ink(cast::Color::bad)));
-    CHECK_FALSE(has_pixel(figure, box, ink(cast::Color::good)));
-  }
 }
 
 TEST_CASE("A fanout that no round used leaves no mark on the result", "[gossip-protocol-spread]") {

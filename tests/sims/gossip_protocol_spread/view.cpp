@@ -170,7 +170,7 @@ TEST_CASE("The key is whole, and every curve is named, whichever fanouts are com
   }
 }
 
-TEST_CASE("The legend and each goal's terms are in every frame", "[gossip-protocol-spread]") {
+TEST_CASE("The legend is in every frame", "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   // Every height of both boards, at the narrowest and the widest.
   const auto check_every_frame = [&](const std::string& proof) {
@@ -183,13 +183,6 @@ TEST_CASE("The legend and each goal's terms are in every frame", "[gossip-protoc
   };
   play::moves(*session, "start ... fanout=4 start ...");
   for (const int fanout : {2, 4}) check_every_frame(fill(texts::with_fanout, {{"fanout", fanout}}));
-  play::moves(*session, "goal-scale start ...");
-  check_every_frame(fill(texts::with_fanout, {{"fanout", 4}}));
-  check_every_frame(
-      fill(texts::spent, {{"used", model_in(*session).outcome().peak()}, {"most", 3000}}));
-  check_every_frame(fill(texts::deadline_mark, {{"count", 9}}));
-  play::moves(*session, "goal-stop");
-  check_every_frame(fill(texts::crashes_mark, {{"count", 4}}));
 }
 
 TEST_CASE("Only the nodes that have just heard were informed by a message of this round",
