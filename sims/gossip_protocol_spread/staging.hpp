@@ -20,17 +20,13 @@ enum class Part {
   picks,      ///< chips for choosing the node that notices, and its peers
   tally,      ///< how many messages brought news
   source,     ///< a label that moves the node that starts
-  secret,     ///< the node that mustn't find out
+  secret,     ///< the node that mustn't find out, and the cuts that are left
+  holdout,    ///< a label on the last node to hear
   long_axis,  ///< until the run starts, the chart has room for every answer to the prediction
   fanouts     ///< a stepper for the fanout, and a curve for each one
 };
 
-// The puzzles' terms.
+/// The node that the secret puzzle keeps the news from.
 constexpr std::uint32_t guarded_node = 5;  // Node 6
-constexpr std::uint32_t message_budget = 2100;
-
-constexpr bool is_over_budget(std::uint64_t messages) {
-  return messages > message_budget;
-}
 
 }  // namespace microsims::gossip_sim

@@ -3,6 +3,7 @@
 
 #include "gossip_protocol_spread/story.hpp"
 
+#include "gossip_protocol_spread/budget.hpp"
 #include "gossip_protocol_spread/model/model.hpp"
 #include "gossip_protocol_spread/narrator/narrator.hpp"
 #include "gossip_protocol_spread/staging.hpp"
@@ -12,6 +13,9 @@ namespace microsims::gossip_sim {
 namespace {
 
 using namespace tasks;
+
+// The round that the learner has to hold the news back until. Left alone, it takes 3.
+constexpr std::uint32_t held_until = 5;
 
 // The round in which the run converged, once that round's last message has landed.
 std::uint32_t rounds_taken(const Outcome& outcome) {
@@ -90,6 +94,8 @@ Status stop_goal(const Attempt& attempt, const GossipProtocolSpread& model) {
   const int drops = attempt.count("drop");
   if (const std::uint32_t rounds = rounds_taken(outcome)) {
     if (drops == 0) return lost(texts::stop_no_drops);
+    if (rounds < held_until)
+      return lost(texts::stop_too_soon, {{"rounds", rounds}, {"until", held_until}});
     return won(texts::stop_result, {{"drops", drops}, {"rounds", rounds}});
   }
   if (outcome.drops_left() == 0) return note(texts::stop_out_of_drops);
@@ -167,34 +173,31 @@ Status secret_goal(const Attempt&, const GossipProtocolSpread& model) {
   return lost(texts::secret_leaked, {{"route", route}});
 }
 
-// Blames the most expensive round, since the last one may have been a good move.
-Status over_budget(const RoundCost& costliest) {
-  const bool pulled = costliest.exchange == Exchange::pull;
-  return lost(pulled ? texts::budget_over_pulling : texts::budget_over_pushing,
-              {{"round", costliest.round}, {"cost", costliest.messages}});
-}
-
 Status budget_goal(const Attempt&, const GossipProtocolSpread& model) {
   const Outcome& outcome = model.outcome();
   const GossipRun& run = outcome.spread;
   if (run.round() == 0) return {};
   const std::size_t cost = run.contacts().size();
-  const std::uint32_t gain = outcome.newly_informed();
   if (!outcome.is_between_rounds())
     return note(texts::budget_sending, {{"round", run.round()}, {"cost", cost}});
-  if (is_over_budget(run.exchanges())) return over_budget(outcome.costliest);
-  if (rounds_taken(outcome)) return won(texts::budget_result);
-  // Each remaining node needs a message of its own, and no round costs less than the cheaper style.
-  const std::uint32_t missing = outcome.uninformed();
-  const std::uint64_t left = message_budget - run.exchanges();
-  const std::uint32_t least =
-      std::max(missing, outcome.settings.fanout * std::min(run.informed(), missing));
-  // With fewer messages left than nodes, the counter and the meter show the loss.
-  if (missing > left)
-    return lost(texts::budget_short, {{"left", left}, {"missing", missing}, {"least", missing}});
-  if (least > left)
-    return doomed(texts::budget_short, {{"left", left}, {"missing", missing}, {"least", least}});
-  return note(texts::budget_round, {{"round", run.round()}, {"cost", cost}, {"gain", gain}});
+  switch (standing_of(outcome)) {
+    case Standing::met:
+      return won(texts::budget_result);
+    case Standing::over_budget:
+      return lost(
+          texts::budget_over,
+          {{"round", run.round()}, {"cost", cost}, {"excess", run.exchanges() - message_budget}});
+    case Standing::out_of_reach:
+      return lost(texts::budget_short, {{"left", message_budget - run.exchanges()},
+                                        {"missing", outcome.uninformed()},
+                                        {"least", least_to_finish(outcome)}});
+    case Standing::open:
+      break;
+  }
+  return note(texts::budget_round, {{"round", run.round()},
+                                    {"gain", outcome.newly_informed()},
+                                    {"left", message_budget - run.exchanges()},
+                                    {"missing", outcome.uninformed()}});
 }
 
 }  // namespace
@@ -241,6 +244,7 @@ const tasks::Story& story() {
                  .start = "pick-6 ... pick-3 pick-9 ... drop-budget=8 start ...",
                  .controls = "drop,deliver,deliver-*",
                  .shows = show(Layout::close_up, Part::tally),
+                 .shows_once_won = Part::holdout,
                  .goal = goal<stop_goal>,
                  .solution = "drop=m7 +400 drop=m4 +400 drop=m6 +400 drop=m8 +400 drop=m9 +400 "
                              "deliver ... +600 drop=m10 +400 drop=m11 +400 drop=m12 ..."},
@@ -290,6 +294,7 @@ const tasks::Story& story() {
           [](Text sentence, const GossipProtocolSpread& model) {
             return fill(sentence, {{"fanout", model.settings().fanout},
                                    {"down", model.settings().down_number},
+                                   {"until", held_until},
                                    {"budget", message_budget}});
           },
       .unrelated_controls = "run-many,compare-styles,threshold",

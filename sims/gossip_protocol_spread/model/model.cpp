@@ -106,6 +106,9 @@ void GossipProtocolSpread::declare_scene_controls() {
   controls_.button("clear-run", texts::reset_run, clear_run_and_cuts)
       .shown(Shown::never)
       .when(has_run, texts::start_first);
+  controls_.button("clear-chart", texts::clear_chart, [this] { outcome_.results.clear(); })
+      .shown(Shown::in_scene)
+      .when([this] { return outcome_.has_only_earlier_runs(); }, texts::no_earlier_runs);
 }
 
 // Discards all results, since they no longer match the settings.
@@ -130,8 +133,7 @@ void GossipProtocolSpread::clear_run() {
   outcome_.drops_used = 0;
   outcome_.arrivals.clear();
   outcome_.most_sent = 0;
-  outcome_.pulls = 0;
-  outcome_.costliest = {};
+  outcome_.costs.clear();
   outcome_.clock = messages_end;
   expect(outcome_.theory.expected, 0);
 }
@@ -212,10 +214,7 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
     outcome_.spread.run_round(rng_, outcome_.source, outcome_.picks);
   }
   outcome_.picks.clear();
-  const RoundCost cost{outcome_.spread.round(), outcome_.spread.contacts().size(),
-                       settings().exchange};
-  if (cost.exchange == Exchange::pull) outcome_.pulls += cost.messages;
-  if (is_needed && cost.messages > outcome_.costliest.messages) outcome_.costliest = cost;
+  if (is_needed) outcome_.costs.push_back({outcome_.spread.contacts().size(), settings().exchange});
   for (const Contact& contact : outcome_.spread.contacts()) {
     outcome_.most_sent = std::max(outcome_.most_sent, ++outcome_.nodes[contact.from].sent);
   }
@@ -303,7 +302,7 @@ Milliseconds GossipProtocolSpread::busy_for() const {
 
 // A small cluster plays in real time. A run that is only about its outcome takes about 3 s in all.
 double GossipProtocolSpread::time_scale() const {
-  if (settings().is_flood) return outcome_.is_ticking() ? 5 : 2;
+  if (settings().is_flood) return outcome_.is_ticking() ? 3.5 : 2;
   if (!outcome_.is_ticking()) return 1;
   if (settings().stops_at_convergence) {
     // Losses make a long tail more likely.

@@ -9,6 +9,8 @@ using distributed::gossip::News;
 
 namespace {
 
+constexpr std::size_t most_gray_arrows = 8;
+
 Fate fate_of(const Outcome& outcome, std::size_t index, std::uint32_t from, std::uint32_t to) {
   const GossipRun::Contact& contact = outcome.spread.contacts()[index];
   if (outcome.is_held(index)) return Fate::held;
@@ -52,10 +54,27 @@ std::optional<std::uint32_t> Outcome::converged_in() const {
   return round;
 }
 
+std::size_t Outcome::peak() const {
+  std::size_t most = 0;
+  for (const RoundCost& round : costs) most = std::max(most, round.messages);
+  return most;
+}
+
+Forecast Outcome::forecast(Exchange exchange) const {
+  const bool is_in_flight = spread.round() > 0 && !is_between_rounds();
+  const std::uint32_t informed = is_in_flight ? informed_before() : spread.informed();
+  const std::uint32_t senders = exchange == Exchange::pull ? spread.live() - informed : informed;
+  const std::vector<double> curve = distributed::gossip::expected_curve(
+      exchange, spread.live(), settings.fanout, settings.loss(), 1, informed);
+  return {.sent_before = spread.exchanges() - (is_in_flight ? spread.contacts().size() : 0),
+          .senders = senders,
+          .messages = senders * settings.fanout,
+          .gain = static_cast<std::uint32_t>(std::lround(curve.back() - informed))};
+}
+
 // --- The latest round
 
 bool Outcome::is_round_crowded() const {
-  constexpr std::size_t most_gray_arrows = 8;
   return spread.contacts().size() > newly_informed() + most_gray_arrows;
 }
 
@@ -69,6 +88,19 @@ std::vector<Transfer> Outcome::transfers() const {
     const std::uint32_t to = is_reply ? contact.from : contact.to;
     all.push_back({from, to, fate_of(*this, i, from, to), i, contact.news != News::none});
   }
+  return all;
+}
+
+bool Outcome::is_last_to_tell(std::uint32_t node) const {
+  return spread.complete() && arrivals.empty() && nodes[node].heard_round + 1 == spread.round();
+}
+
+std::vector<Transfer> Outcome::closing_transfers() const {
+  const auto last = std::count_if(spread.contacts().begin(), spread.contacts().end(),
+                                  [this](const auto& one) { return is_last_to_tell(one.from); });
+  if (static_cast<std::size_t>(last) > most_gray_arrows) return {};
+  std::vector<Transfer> all = transfers();
+  std::erase_if(all, [this](const Transfer& one) { return !is_last_to_tell(one.from); });
   return all;
 }
 

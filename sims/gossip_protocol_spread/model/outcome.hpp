@@ -130,9 +130,16 @@ struct Broadcast {
 
 /// What one round of gossip cost.
 struct RoundCost {
-  std::uint32_t round = 0;
   std::size_t messages = 0;
   Exchange exchange = Exchange::push;
+};
+
+/// What a round would cost and bring.
+struct Forecast {
+  std::uint64_t sent_before;  // in the earlier rounds
+  std::uint32_t senders;
+  std::uint32_t messages;
+  std::uint32_t gain;  // the expected number of newly informed nodes
 };
 
 /// A node that the reader crashed.
@@ -157,8 +164,7 @@ struct Outcome {
   std::vector<Node> nodes;
   std::uint32_t run_fanout = 0;  // 0 if the settings have changed since it started
   std::uint32_t most_sent = 0;   // by one node
-  std::uint64_t pulls = 0;       // the contacts made in pull rounds
-  RoundCost costliest;           // the first of its most expensive rounds
+  std::vector<RoundCost> costs;  // of each round until it converged
   // The settings with which the news last spread.
   std::uint32_t tried_fanout = 0;
   int tried_loss_percent = 0;
@@ -179,7 +185,9 @@ struct Outcome {
   /// The round in which the news reached the last node, once it has.
   std::optional<std::uint32_t> converged_in() const;
   /// The messages in its busiest round so far, until it converged.
-  std::size_t peak() const { return costliest.messages; }
+  std::size_t peak() const;
+  /// For a round of push or of pull, from where the last finished round left the cluster.
+  Forecast forecast(Exchange exchange) const;
   /// The live nodes that won't know by the end of this round.
   std::uint32_t uninformed() const { return spread.live() - spread.informed(); }
   Calls calls() const { return {spread.exchanges(), spread.informed() + crashed_with_news()}; }
@@ -202,6 +210,11 @@ struct Outcome {
   /// Whether so many of its messages bring no news that their arrows would make a tangle.
   bool is_round_crowded() const;
   std::vector<Transfer> transfers() const;
+  /// Whether it came after convergence, and this node was among the last to hear, so it passes the
+  /// news on for the first time.
+  bool is_last_to_tell(std::uint32_t node) const;
+  /// The messages of those nodes, unless their arrows would make a tangle.
+  std::vector<Transfer> closing_transfers() const;
   /// Whether a message in flight will be the first to inform its receiver.
   bool brings_news(const Message& message) const;
   /// The number of a contact's message if that is in flight, and otherwise 0.
@@ -265,6 +278,8 @@ struct Outcome {
   /// The latest run that converged with each fanout, up to that round, while the other settings hold.
   std::map<std::uint32_t, History> results;
 
+  /// Whether Reset has left results in the chart, and no run beside them.
+  bool has_only_earlier_runs() const { return !has_started && !results.empty(); }
   /// How many rounds that run took, or 0 if there is none.
   std::uint32_t rounds_with(std::uint32_t fanout) const;
   /// Whether the fanout or the loss rate has changed since the run converged or was stopped.

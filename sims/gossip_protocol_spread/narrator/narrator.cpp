@@ -49,7 +49,7 @@ LastMove last_move_in(const Model& model) {
   const Mark* last = model.record().last_command();
   const Control* control = last ? model.controls().find(last->id) : nullptr;
   if (!control) return LastMove::other;
-  if (matches_any(control->id, "start,start-at-*,next-round,auto,crash-*,clear-run"))
+  if (matches_any(control->id, "start,start-at-*,next-round,auto,crash-*,clear-*"))
     return LastMove::played;
   if (control->declared_effect == Effect::resets_scene || control->id == "down-node")
     return LastMove::changed_cluster;

@@ -79,6 +79,10 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
       curve.is_current ? current_route(board, plot, curve, outcome) : plot.route(curve);
   // A band still shows when a run follows it exactly.
   if (curve.is_expected) return board.line(route, board.theme().rail, 0.62f * em);
+  if (outcome.has_only_earlier_runs()) {
+    board.dashes(route, color, 0.7f * width, 0, 2 * width);
+    return draw_point(board, curve, route.at(1), 0.34f * em);
+  }
   board.line(route, color, width);
   for (const Point point : route.points()) {
     if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
@@ -100,15 +104,17 @@ void draw_name(Board& board, Box line, const Curve& curve) {
 }
 
 // The curves rise, so they leave the lower right corner free.
-void draw_legend(Board& board, Box plot, const std::vector<Curve>& curves) {
+Box draw_legend(Board& board, Box plot, const std::vector<Curve>& curves) {
   float width = 0;
   for (const Curve& curve : curves) width = std::max(width, board.measure(curve.name).x);
   const float pitch = 1.25f * board.em();
   cut_bottom(plot, 0.15f * board.em());
   Box column = cut_right(plot, width + 1.4f * board.em());
-  Box legend = cut_bottom(column, pitch * static_cast<float>(curves.size()));
+  const Box legend = cut_bottom(column, pitch * static_cast<float>(curves.size()));
   board.box(legend, 1, {board.theme().region});
-  for (const Curve& curve : curves) draw_name(board, cut_top(legend, pitch), curve);
+  Box rest = legend;
+  for (const Curve& curve : curves) draw_name(board, cut_top(rest, pitch), curve);
+  return legend;
 }
 
 }  // namespace
@@ -165,7 +171,12 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
 
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
     draw_curve(board, plot, *curve, outcome);
-  if (!curves.empty()) draw_legend(board, box, curves);
+  if (curves.empty()) return;
+  const Box legend = draw_legend(board, box, curves);
+  if (outcome.has_only_earlier_runs()) {
+    draw_chip(board, left_of(moved(legend, {0, -0.3f * em}), 0.5f, Flush::end),
+              {texts::clear_chart, {{"clear-chart", {}}}});
+  }
 }
 
 }  // namespace microsims::gossip_sim

@@ -94,14 +94,16 @@ void explain_crash(const Drawing& drawing, std::uint32_t node) {
 void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   constexpr const char* signs[] = {"", "?", "!", " "};  // indexed by NodeStatus
   Board& board = drawing.board;
-  const NodeStatus status = drawing.outcome.shown(node);
+  const bool is_guarded = board.shows(Part::secret) && node == guarded_node;
+  NodeStatus status = drawing.outcome.shown(node);
+  // A check mark would say that the leak is good news.
+  if (is_guarded) status = std::min(status, NodeStatus::fresh);
   const Point at = drawing.grid.center(node);
   const float radius = drawing.grid.radius();
-  const bool is_guarded = board.shows(Part::secret) && node == guarded_node;
   const bool was_missed = drawing.outcome.has_flood_ended() && !board.shows(Part::secret);
   Color color = color_of(status);
   if (status == NodeStatus::unknown && was_missed) color = Color::bad;
-  if (status == NodeStatus::unknown && is_guarded) color = Color::read;
+  if (is_guarded) color = status == NodeStatus::unknown ? Color::read : Color::bad;
   if (board.shows(Part::details) && node == drawing.outcome.source && drawing.outcome.has_started &&
       drawing.outcome.knows(node))
     board.disc(drawing.grid.token(node).center(), 1.14f * radius,
@@ -193,8 +195,11 @@ void label_outcome(const Drawing& drawing, Room& room) {
   const Outcome& outcome = drawing.outcome;
   if (drawing.board.shows(Part::secret)) {
     const bool is_kept = !outcome.knows(guarded_node);
-    pin(drawing, room, guarded_node, is_kept ? texts::never_heard : texts::found_out_label,
-        is_kept ? Color::good : Color::bad);
+    // No link passes below and to the right of the node.
+    const Box token = drawing.grid.token(guarded_node);
+    draw_stamp(drawing.board, below(moved(token, {0.2f * token.width, 0}), -0.3f, Flush::start),
+               is_kept ? texts::never_heard : texts::found_out_label,
+               is_kept ? Color::good : Color::bad);
     return;
   }
   const std::uint32_t missed = outcome.uninformed();
@@ -206,11 +211,21 @@ void label_outcome(const Drawing& drawing, Room& room) {
   }
 }
 
+void label_holdout(const Drawing& drawing, Room& room) {
+  const Outcome& outcome = drawing.outcome;
+  const std::string words = fill(texts::held_back, {{"round", outcome.spread.round()}});
+  for (std::uint32_t node = 0; node < drawing.grid.size(); ++node) {
+    if (outcome.shown(node) == NodeStatus::fresh && pin(drawing, room, node, words, Color::good))
+      return;
+  }
+}
+
 void draw_labels(const Drawing& drawing, Room& room) {
   const Board& board = drawing.board;
   const Outcome& outcome = drawing.outcome;
   for (const std::uint32_t peer : outcome.picks)
     pin(drawing, room, peer, texts::picked, Color::write);
+  if (board.shows(Part::holdout)) label_holdout(drawing, room);
   if (outcome.settings.is_flood) {
     if (outcome.is_over()) label_outcome(drawing, room);
   } else if (outcome.spread.round() == 0) {

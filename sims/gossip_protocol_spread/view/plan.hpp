@@ -25,11 +25,7 @@ struct Plan {
     float cost_height;
     cast::Size stamp;
   } race;
-  struct {
-    Box crowd;
-    cast::Point meter, push, pull;
-    float meter_width, rule_width;
-  } budget;
+  float ledger_height;
 };
 
 constexpr Plan wide_plan{
@@ -47,12 +43,7 @@ constexpr Plan wide_plan{
                .chart = {426, 46, 570, 450},
                .controls = {10, 506, 980, 48}},
     .race = {.broadcast = {6, 46, 482, 402}, .cost_height = 34, .stamp = cast::Size::heading},
-    .budget = {.crowd = {6, 46, 590, 514},
-               .meter = {804, 130},
-               .push = {804, 236},
-               .pull = {804, 404},
-               .meter_width = 370,
-               .rule_width = 370}};
+    .ledger_height = 236};
 
 constexpr Plan narrow_plan{
     .margin = 2,
@@ -69,11 +60,6 @@ constexpr Plan narrow_plan{
                .chart = {4, 188, 384, 184},
                .controls = {6, 374, 380, 34}},
     .race = {.broadcast = {2, 30, 189, 264}, .cost_height = 35, .stamp = cast::Size::label},
-    .budget = {.crowd = {2, 30, 386, 224},
-               .meter = {195, 290},
-               .push = {98, 324},
-               .pull = {292, 324},
-               .meter_width = 374,
-               .rule_width = 188}};
+    .ledger_height = 176};
 
 }  // namespace microsims::gossip_sim

@@ -2,6 +2,7 @@
 
 #include "gossip_protocol_spread/view/view.hpp"
 
+#include "gossip_protocol_spread/budget.hpp"
 #include "gossip_protocol_spread/staging.hpp"
 #include "gossip_protocol_spread/view/parts.hpp"
 
@@ -76,37 +77,52 @@ void draw_crash_result(Board& board, const Box& line, Verdict verdict) {
   }
 }
 
+// A line of signs and what they mean. An entry that doesn't fit is left out.
+class KeyLine {
+ public:
+  KeyLine(Board& board, const Box& line) : board_(board), line_(line) {}
+
+  // Writes an entry's words, and returns the place for its sign.
+  std::optional<Box> add(Text words, float sign_width) {
+    const Box sign = cut_left(line_, sign_width * board_.em());
+    if (!board_.fits(words, line_.width, {.is_bold = false})) return std::nullopt;
+    cut_left(line_, draw_note(board_, right_of(sign, 0.25f), words).width + 0.55f * board_.em());
+    return sign;
+  }
+  void add_badge(Icon icon, Color color, Text words) {
+    if (const auto sign = add(words, 1.4f))
+      draw_badge(board_, icon, sign->center(), 0.6f * board_.em(), color);
+  }
+
+ private:
+  Board& board_;
+  Box line_;
+};
+
 // The key has room for three entries, so it explains only what is in the scene.
-void draw_key(const Drawing& drawing, Box line) {
-  Board& board = drawing.board;
-  const Outcome& outcome = drawing.outcome;
+void draw_key(const Drawing& drawing, const Box& line) {
+  const auto& [board, plan, grid, outcome] = drawing;
   const float em = board.em();
   const bool is_small = outcome.settings.is_small();
-  // Writes an entry's words, and returns the place for its sign.
-  const auto add_entry = [&](Text words, float sign_width) -> std::optional<Box> {
-    const Box sign = cut_left(line, sign_width * em);
-    if (!board.fits(words, line.width, {.is_bold = false})) return std::nullopt;
-    cut_left(line, draw_note(board, right_of(sign, 0.25f), words).width + 0.55f * em);
-    return sign;
-  };
-  const auto draw_entry = [&](Icon icon, Color color, Text words) {
-    if (const auto sign = add_entry(words, 1.4f))
-      draw_badge(board, icon, sign->center(), 0.6f * em, color);
-  };
+  KeyLine key{board, line};
   if (!is_small || !outcome.is_over() || outcome.settings.is_flood) {
-    draw_entry(Icon::alert, Color::write, texts::key_fresh);
+    key.add_badge(Icon::alert, Color::write, texts::key_fresh);
     const bool only_pulls = outcome.settings.exchange == Exchange::pull;
-    draw_entry(Icon::check, Color::good, only_pulls ? texts::key_earlier : texts::key_spread);
-  } else if (const auto sign = add_entry(texts::key_tree, 1.6f)) {
+    key.add_badge(Icon::check, Color::good, only_pulls ? texts::key_earlier : texts::key_spread);
+  } else if (const auto sign = key.add(texts::key_tree, 1.6f)) {
     draw_branch(board, {sign->left_middle(), sign->right_middle()});
   }
   if (!is_small) return;
   if (!outcome.settings.is_flood && outcome.spread.round() > 0 && !outcome.is_over()) {
-    if (const auto sign = add_entry(texts::key_no_news, 1.6f))
-      draw_gray_envelope(board, sign->center(), 1.3f * em);
-  } else if (const auto sign = add_entry(texts::key_first, 1.4f)) {
-    board.disc(sign->center(), 0.45f * em, {0, board.hue(Color::read).fill, 0.2f * em});
+    if (const auto sign = key.add(texts::key_no_news, 1.6f))
+      draw_small_envelope(board, sign->center(), 1.3f * em, Color::idle);
+    return;
   }
+  if (const auto sign = key.add(texts::key_first, 1.4f))
+    board.disc(sign->center(), 0.45f * em, {0, board.hue(Color::read).fill, 0.2f * em});
+  if (outcome.settings.is_flood || outcome.closing_transfers().empty()) return;
+  if (const auto sign = key.add(texts::key_no_news, 1.4f))
+    draw_message_arrow(board, {sign->left_middle(), sign->right_middle()}, false);
 }
 
 void draw_figure(const Drawing& drawing, Box area) {
@@ -225,29 +241,35 @@ void draw_race(const Drawing& drawing) {
     draw_chip(board, left.center(), {texts::cost_broadcast, {{"broadcast", {}}}, Color::write});
 }
 
-void draw_style(const Drawing& drawing, Point at, const Chip& chip, std::string_view sent,
-                Text rule) {
+void draw_budget(const Drawing& drawing, Box area) {
   const auto& [board, plan, grid, outcome] = drawing;
-  const Pen::Scope noun = board.as_noun(chip.color);
-  const Box count = board.text(below(draw_chip(board, at, chip), 0.5f), sent,
-                               {.color = board.hue(chip.color).text});
-  draw_note(board, below(count, 0.15f), rule, Align::center, plan.budget.rule_width);
+  draw_ledger(drawing, cut_bottom(area, plan.ledger_height).inset_by(0.25f * board.em()));
+  const Standing standing = standing_of(outcome);
+  const bool is_lost = standing == Standing::over_budget || standing == Standing::out_of_reach;
+  draw_dots(drawing, draw_floor(board, area), [&](std::uint32_t node) {
+    const NodeStatus status = drawing.outcome.shown(node);
+    return is_lost && status == NodeStatus::unknown ? Color::bad : color_of(status);
+  });
+  if (standing == Standing::met)
+    draw_stamp(board, area.center(), texts::within_budget, Color::good, Size::subhead);
+  if (standing == Standing::over_budget)
+    draw_stamp(board, area.center(), texts::over_budget, Color::bad, Size::subhead);
+  if (standing == Standing::out_of_reach) {
+    draw_stamp(board, area.center(), with_count(texts::out_of_reach, outcome.uninformed()),
+               Color::bad, Size::subhead);
+  }
 }
 
-void draw_budget(const Drawing& drawing) {
+// Rounds don't matter to the secret, so its rules and its cuts take the counter's place.
+void draw_secret_key(const Drawing& drawing, Box line) {
   const auto& [board, plan, grid, outcome] = drawing;
-  draw_nodes(drawing, plan.budget.crowd, board.em());
-  const std::uint64_t used = outcome.spread.exchanges();
-  Color color = outcome.converged_in() ? Color::good : Color::down;
-  if (is_over_budget(used)) color = Color::bad;
-  draw_meter(board, plan.budget.meter, plan.budget.meter_width,
-             board.canvas().tween("spent", static_cast<float>(used) / message_budget), color,
-             texts::fact_messages, fill(texts::spent, {{"used", used}, {"most", message_budget}}));
-  if (is_over_budget(used)) draw_stamp(board, plan.budget.crowd.center(), texts::over_budget);
-  draw_style(drawing, plan.budget.push, {texts::push_chip, {{"push-round", {}}}, Color::write},
-             with_count(texts::pushes_sent, used - outcome.pulls), texts::push_rule);
-  draw_style(drawing, plan.budget.pull, {texts::pull_chip, {{"pull-round", {}}}, Color::read},
-             with_count(texts::requests_sent, outcome.pulls), texts::pull_rule);
+  const Box cuts = draw_text(board, inside(line, Side::right, 0.2f),
+                             with_count(texts::cuts_left, outcome.cuts_left()),
+                             outcome.cuts_left() > 0 ? Color::bad : Color::idle);
+  cut_right(line, cuts.width + 0.5f * board.em());
+  KeyLine key{board, line};
+  key.add_badge(Icon::alert, Color::write, texts::key_tells_next);
+  key.add_badge(Icon::check, Color::good, texts::key_quiet);
 }
 
 }  // namespace
@@ -259,10 +281,15 @@ void GossipProtocolSpreadView::draw(Canvas& canvas, const Box& area,
   Box rest = board.bounds().middle(board.bounds().width, drawing.plan.margin);
   if (board.has_layout(Layout::simulation)) return draw_figure(drawing, rest);
   if (board.has_layout(Layout::race)) return draw_race(drawing);
-  draw_counter(drawing, cast::cut_top(rest, drawing.plan.counter_height));
+  const Box heading = cast::cut_top(rest, drawing.plan.counter_height);
+  if (board.shows(Part::secret)) {
+    draw_secret_key(drawing, heading);
+  } else {
+    draw_counter(drawing, heading);
+  }
   if (board.has_layout(Layout::close_up)) draw_close_up(drawing, rest);
   if (board.has_layout(Layout::growth)) draw_growth(drawing);
-  if (board.has_layout(Layout::budget)) draw_budget(drawing);
+  if (board.has_layout(Layout::budget)) draw_budget(drawing, rest);
 }
 
 }  // namespace microsims::gossip_sim

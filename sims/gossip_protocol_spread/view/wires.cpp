@@ -1,4 +1,4 @@
-// What runs between the nodes of a small cluster: the round's arrows and envelopes, or the fixed links.
+// What runs between the nodes of a small cluster: the round's arrows and envelopes.
 
 #include <algorithm>
 #include <cmath>
@@ -14,48 +14,19 @@ namespace {
 
 using namespace cast;
 
-// The cast's wires have one width, and a round can have dozens. So these are drawn to a smaller scale.
-template <typename Draw>
-void at_scale(Board& board, const Route& route, float scale, Draw draw) {
-  Route enlarged;
-  for (const Point point : route.points()) enlarged.add(point * (1 / scale));
-  const Pen::Scope reduced = board.place({}, scale);
-  draw(enlarged);
-}
-
-// The fixed links, which light up as the news crosses them.
-void draw_fixed_links(const Drawing& drawing, Room& room) {
-  Board& board = drawing.board;
-  const Outcome& outcome = drawing.outcome;
-  for (std::size_t i = 0; i < std::size(links); ++i) {
-    const Link& link = links[i];
-    const bool is_two_way = std::any_of(std::begin(links), std::end(links), [&](const Link& other) {
-      return other.from == link.to && other.to == link.from;
-    });
-    const Route route = drawing.grid.link(link.from, link.to, is_two_way ? 0.62f : 0);
-    const bool is_cut = outcome.is_cut(i);
-    const bool has_informed = outcome.teller_of(link.to) == link.from;
-    const touch::Action toggle{{cut_id(link), !is_cut},
-                               fill(is_cut ? texts::touch_repair : texts::touch_cut,
-                                    {{"from", link.from + 1}, {"to", link.to + 1}})};
-    at_scale(board, route, 0.8f, [&](const Route& scaled) {
-      draw_link(board, {scaled, is_cut, toggle, 0.5f, has_informed ? Color::write : Color::down});
-    });
-    room.take(route);
-    if (!is_cut) continue;
-    const float size = 0.65f * board.em();
-    draw_badge(board, Icon::cross, route.at(0.5f), size, Color::bad);
-    room.take(Box::around(route.at(0.5f), 2 * size, 2 * size));
-  }
-}
-
 // An arrow to each informed node, from the peer that told it first.
 void draw_tree(const Drawing& drawing) {
   const auto& [board, plan, grid, outcome] = drawing;
-  const Pen::Scope faint = board.fade(outcome.is_over() ? 0 : 0.6f);
+  const Pen::Scope faint = board.fade(outcome.is_over() ? 0 : 0.25f);
   for (std::uint32_t node = 0; node < grid.size(); ++node) {
     if (const auto teller = outcome.teller_of(node)) draw_branch(board, grid.route(*teller, node));
   }
+}
+
+// The last nodes to hear are no branch's root, so these show why they turn green too.
+void draw_closing_arrows(const Drawing& drawing) {
+  for (const Transfer& transfer : drawing.outcome.closing_transfers())
+    draw_message_arrow(drawing.board, drawing.grid.route(transfer.from, transfer.to), false);
 }
 
 // Where a held or lost envelope sits on its route, and where its Drop chip hangs.
@@ -200,6 +171,7 @@ void draw_held_envelopes(const Drawing& drawing, Room& room,
 bool is_minor(const Drawing& drawing, const Message& message) {
   return drawing.board.has_layout(Layout::simulation) && drawing.outcome.is_round_crowded() &&
          !drawing.outcome.brings_news(message) &&
+         !drawing.outcome.is_last_to_tell(static_cast<std::uint32_t>(message.from)) &&
          !drawing.board.canvas().is_highlighted(message.number);
 }
 
@@ -211,8 +183,8 @@ void draw_minor_messages(const Drawing& drawing) {
     if (!position || !is_minor(drawing, message)) continue;
     const Route& route = drawing.grid.route(static_cast<std::uint32_t>(message.from),
                                             static_cast<std::uint32_t>(message.to));
-    draw_gray_envelope(board, route.at(board.canvas().reduced_motion() ? 0.5f : position->share),
-                       0.9f * board.em());
+    draw_small_envelope(board, route.at(board.canvas().reduced_motion() ? 0.5f : position->share),
+                        0.9f * board.em(), Color::idle);
   }
 }
 
@@ -237,8 +209,16 @@ bool shows_gray_arrows(const Drawing& drawing) {
 
 }  // namespace
 
+void at_scale(Board& board, const Route& route, float scale,
+              const std::function<void(const Route&)>& draw) {
+  Route enlarged;
+  for (const Point point : route.points()) enlarged.add(point * (1 / scale));
+  const Pen::Scope reduced = board.place({}, scale);
+  draw(enlarged);
+}
+
 void draw_message_arrow(Board& board, const Route& route, bool brings_news) {
-  const Pen::Scope fading = board.fade(brings_news ? 0 : 0.4f);
+  const Pen::Scope fading = board.fade(brings_news ? 0 : 0.2f);
   at_scale(board, route, brings_news ? 0.8f : 0.42f, [&](const Route& scaled) {
     draw_wire(board, scaled, brings_news ? Color::write : Color::down);
   });
@@ -249,12 +229,12 @@ void draw_branch(Board& board, const Route& route) {
            [&](const Route& scaled) { draw_wire(board, scaled, Color::good); });
 }
 
-void draw_gray_envelope(Board& board, Point at, float width) {
+void draw_small_envelope(Board& board, Point at, float width, Color color) {
   // An envelope keeps itself on the board, so it can't be centered on the origin.
   const Point size = envelope_size(board, "");
   const float scale = width / size.x;
   const Pen::Scope reduced = board.place(at - size * scale, scale);
-  draw_flying_envelope(board, size, "", Color::idle);
+  draw_flying_envelope(board, size, "", color);
 }
 
 // The arrows stay until the next round, so that a paused scene shows who told whom.
@@ -269,6 +249,7 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
   // A run's last arrows would bury the finished picture, unless a tally counts them.
   if (outcome.is_over() && !board.shows(Part::tally)) transfers.clear();
   if (board.shows(Part::details) && outcome.has_started) draw_tree(drawing);
+  if (board.shows(Part::details)) draw_closing_arrows(drawing);
 
   const std::vector<EnvelopeSlot> slots = slots_of(drawing, room, transfers);
   if (outcome.has_started && outcome.spread.round() == 0) {

@@ -124,8 +124,14 @@ void migrate_gossip_goals(StoredLink& link) {
     link.mark_as_differing();
 }
 
-// Starting a goal was a move.
+// Starting a goal was a move, and two tasks were easier to meet.
 void migrate_gossip_tasks(StoredLink& link) {
+  // The budget was 2,100 messages, which left room for a seventh push round.
+  const auto pushes = std::count_if(link.moves().begin(), link.moves().end(),
+                                    [](const Move& move) { return move.is("push-round"); });
+  if (link.has("task=budget") && pushes > 6) link.mark_as_differing();
+  // Any drop used to finish this step, however soon the news got through.
+  if (link.has("task=stop") && link.has_move("drop")) link.mark_as_differing();
   // That goal paused after round 2, and allowed crashes in clusters of up to 24.
   if (link.has_move("goal-stop")) link.mark_as_differing();
   // Unlike Reset, a goal's button left the cuts alone.
