@@ -244,7 +244,7 @@ const tasks::Story& story() {
                  .start = "pick-6 ... pick-3 pick-9 ... drop-budget=8 start ...",
                  .controls = "drop,deliver,deliver-*",
                  .shows = show(Layout::close_up, Part::tally),
-                 .shows_once_won = Part::holdout,
+                 .shows_once_won = parts(Part::holdout),
                  .goal = goal<stop_goal>,
                  .solution = "drop=m7 +400 drop=m4 +400 drop=m6 +400 drop=m8 +400 drop=m9 +400 "
                              "deliver ... +600 drop=m10 +400 drop=m11 +400 drop=m12 ..."},

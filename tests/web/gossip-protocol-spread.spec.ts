@@ -120,6 +120,26 @@ test('gossip converges on 2,000 nodes', async ({ page }) => {
   await settle(page);
 });
 
+test('the secret is kept by two cuts, made by mouse and by keyboard', async ({ page }) => {
+  await open(page, '?task=secret');
+  await target(page, 'cut-3-2').click();
+  await settle(page);
+  await page.getByRole('button', { name: sentence(texts.touch_cut, { from: 10, to: 9 }) }).press('Enter');
+  await settle(page);
+  await pressAndAdvance(page, 'start', 60);
+  expect(await state(page)).toMatchObject({ informed: 6, running: false });
+});
+
+test('a press on the gray Start Gossip leaves the run alone', async ({ page }) => {
+  await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
+  await pressAndAdvance(page, 'start', 6.2);
+  const before = await state(page);
+  await expect(button(page, texts.start)).toBeDisabled();
+  await button(page, texts.start).click({ force: true });
+  await settle(page);
+  expect(await state(page)).toEqual(before);
+});
+
 test('from a plain URL, a larger fanout converges sooner', async ({ page }) => {
   const rounds: number[] = [];
   for (const fanout of [1, 2, 3, 4]) {

@@ -86,7 +86,7 @@ class GossipReader {
   void note(const Command& command) {
     const int number = command.value ? static_cast<int>(std::get<double>(*command.value)) : 0;
     if (command.id == "fanout") tally_.fanout = number;
-    if (command.id == "down-node") tally_.rounds_by_fanout.clear();
+    if (is_listed(command.id, "down-node,clear-chart")) tally_.rounds_by_fanout.clear();
     const bool picks_source = command.id.starts_with("start-at-");
     const bool has_ended = tally_.final_round > 0 || tally_.informed.empty();
     const bool restarts = picks_source || (command.id == "start" && has_ended);
@@ -231,6 +231,34 @@ TEST_CASE("After Reset, the chart names the curve of every fanout so far",
       }
     } while (std::next_permutation(order.begin(), order.end()));
   }
+}
+
+TEST_CASE("After Reset, a chip clears the earlier runs", "[gossip-protocol-spread]") {
+  play::Figure figure{"gossip-protocol-spread"};
+  CHECK_FALSE(figure.shows(texts::clear_chart));
+  figure.use("start");
+  figure.settle();
+  CHECK_FALSE(figure.shows(texts::clear_chart));
+  figure.use("clear-run");
+  const std::string name = fill(texts::with_fanout, {{"fanout", 2}});
+  CHECK((figure.shows(texts::clear_chart) && figure.shows(name)));
+  figure.tap("clear-chart");
+  CHECK_FALSE((figure.shows(texts::clear_chart) || figure.shows(name)));
+}
+
+TEST_CASE("The last node to hear is seen to pass the news on", "[gossip-protocol-spread]") {
+  play::Figure figure{"gossip-protocol-spread"};
+  figure.use("start");
+  const gossip_sim::Outcome& outcome = play::model_of<Gossip>(figure.session()).outcome();
+  while (!outcome.converged_in()) {
+    CHECK(outcome.closing_transfers().empty());
+    figure.wait(0.2);
+  }
+  figure.settle();
+  REQUIRE(outcome.closing_transfers().size() == 2);
+  for (const gossip_sim::Transfer& transfer : outcome.closing_transfers())
+    CHECK(outcome.nodes[transfer.from].heard_round == outcome.converged_in());
+  CHECK(figure.shows(texts::key_no_news));
 }
 
 TEST_CASE("After a run, the status line and the theory follow the settings",

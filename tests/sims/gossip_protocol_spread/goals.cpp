@@ -68,4 +68,8 @@ TEST_CASE("An old link warns if its run now plays out differently", "[gossip-pro
   CHECK_FALSE(warns("nodes=16&loss=30&do=goal-scale@0", "0.12.0"));
   CHECK_FALSE(warns("do=goal-spread@0,start@0", "0.13.0"));
   CHECK(warns("do=goal-stop@0,start@0", "0.13.0"));
+  std::string pushes = "task=budget&do=start@0";
+  for (int round = 1; round <= 6; ++round) pushes += ",push-round@2";
+  CHECK_FALSE(warns(pushes + ",pull-round@3", "0.13.0"));
+  CHECK(warns(pushes + ",push-round@3", "0.13.0"));
 }

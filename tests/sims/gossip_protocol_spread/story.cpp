@@ -1,11 +1,12 @@
 // Checks each task of the gossip story against the model and the scene.
 
 #include <catch2/catch_test_macros.hpp>
+#include <cmath>
 
 #include "../puzzle_search.hpp"
 #include "../sanitized.hpp"
 #include "../task_walk.hpp"
-#include "gossip_protocol_spread/staging.hpp"
+#include "gossip_protocol_spread/budget.hpp"
 #include "played.hpp"
 
 using namespace microsims;
@@ -166,12 +167,43 @@ TEST_CASE("Held messages wait, and eight drops only delay the news", "[gossip-pr
   CHECK(model().outcome().shown_informed() == 3);
   CHECK(play::moves(session, "drop=m10 drop=m11") == texts::stop_out_of_drops);
   CHECK(play::moves(session, "...") == texts::stop_result);
-  CHECK(shown_rounds(session) > 3);
+  CHECK(shown_rounds(session) >= 5);
+  CHECK(play::scene_shows(session, fill(texts::held_back, {{"round", shown_rounds(session)}})));
   CHECK(model().outcome().drops_used == 8);
 
   session.navigator().act_in_task(&TaskPlayer::restart);
   while (model().outcome().is_waiting()) play::moves(session, "deliver ...");
   CHECK(session.tasks().status().key == texts::stop_no_drops);
+  CHECK(shown_rounds(session) == 3);
+}
+
+TEST_CASE("Holding the news back is won only by delaying it, as guarding one node does",
+          "[gossip-protocol-spread]") {
+  int wins = 0;
+  for (std::uint32_t guarded = 0; guarded < 12; ++guarded) {
+    Session session{story_sim(), 1};
+    play::open_task(session, "stop");
+    const auto outcome = [&]() -> const auto& {
+      return cluster_in(session.model()).outcome();
+    };
+    if (outcome().shown(guarded) != gossip_sim::NodeStatus::unknown) continue;
+    while (outcome().is_waiting()) {
+      for (std::size_t i = 0; i < outcome().spread.contacts().size(); ++i) {
+        if (outcome().is_held(i) && outcome().spread.contacts()[i].to == guarded)
+          play::moves(session, phrase({"drop=m", outcome().message_of(i)}));
+      }
+      play::moves(session, outcome().is_waiting() ? "deliver ..." : "...");
+    }
+    wins += session.tasks().status().kind == tasks::Status::Kind::won;
+  }
+  CHECK(wins == 8);
+
+  Session session{story_sim(), 1};
+  play::open_task(session, "stop");
+  play::moves(session, "drop=m4");
+  while (cluster_in(session.model()).outcome().is_waiting()) play::moves(session, "deliver ...");
+  CHECK(shown_rounds(session) < 5);
+  CHECK(session.tasks().status().key == texts::stop_too_soon);
 }
 
 TEST_CASE("Only the node with one incoming link is a safe source", "[gossip-protocol-spread]") {
@@ -209,22 +241,65 @@ TEST_CASE("One pair of cuts keeps the secret", "[gossip-protocol-spread]") {
   play::attack(session);
   CHECK(session.tasks().status().sentence ==
         fill(texts::secret_leaked, {{"route", "8 → 7 → 10 → 9 → 6"}}));
+  CHECK(play::scene_shows(session, texts::found_out_label));
+  CHECK(play::scene_shows(session, fill(texts::cuts_left, {{"count", 0}})));
 }
 
-TEST_CASE("Every way to meet the budget pushes first and pulls last", "[gossip-protocol-spread]") {
+TEST_CASE("The budget is met only by pulling from the round in which half the nodes know",
+          "[gossip-protocol-spread]") {
   const play::Proof proof = play::search_puzzle(story_sim(), "budget", [](const auto& ending) {
-    if (!ending.is_won()) {
-      // A costly pull is announced as a loss before it can break the budget.
-      const auto& outcome = cluster_in(ending.model).outcome();
-      if (gossip_sim::is_over_budget(outcome.spread.exchanges()))
-        CHECK(outcome.costliest.exchange == gossip_sim::Exchange::push);
-      return;
-    }
-    CHECK(cluster_in(ending.model).outcome().spread.exchanges() <= gossip_sim::message_budget);
+    if (!ending.is_won()) return;
+    const gossip_sim::GossipRun& run = cluster_in(ending.model).outcome().spread;
+    CHECK(run.exchanges() <= gossip_sim::message_budget);
     CHECK(ending.moves.rfind("push") < ending.moves.find("pull"));
-    CHECK(ending.attempt.count("pull-round") > 0);
+    const std::uint32_t knew = run.history()[ending.attempt.count("push-round")];
+    CHECK((knew > 450 && knew < 550));
   });
-  if (!MICROSIMS_SANITIZED) CHECK(proof.solutions > 0);
+  if (!MICROSIMS_SANITIZED) CHECK(proof.solutions == 1);
+}
+
+TEST_CASE("The budget falls to neither the lowest cost nor the largest gain, but to their ratio",
+          "[gossip-protocol-spread]") {
+  using gossip_sim::Exchange, gossip_sim::Forecast;
+  const auto wins_by = [](bool (*prefers_push)(const Forecast&, const Forecast&)) {
+    Session session{story_sim(), 1};
+    play::open_task(session, "budget");
+    while (!session.tasks().status().is_final()) {
+      const auto& outcome = cluster_in(session.model()).outcome();
+      const bool pushes =
+          prefers_push(outcome.forecast(Exchange::push), outcome.forecast(Exchange::pull));
+      play::moves(session, pushes ? "push-round ..." : "pull-round ...");
+    }
+    return session.tasks().status().kind == tasks::Status::Kind::won;
+  };
+  CHECK_FALSE(wins_by(
+      [](const Forecast& push, const Forecast& pull) { return push.messages < pull.messages; }));
+  CHECK_FALSE(
+      wins_by([](const Forecast& push, const Forecast& pull) { return push.gain >= pull.gain; }));
+  CHECK(wins_by([](const Forecast& push, const Forecast& pull) {
+    return push.gain * pull.messages > pull.gain * push.messages;
+  }));
+}
+
+TEST_CASE("Each round costs what the scene said beforehand, and informs about as many",
+          "[gossip-protocol-spread]") {
+  Session session{story_sim(), 1};
+  play::open_task(session, "budget");
+  for (int round = 1; round <= 9; ++round) {
+    const auto outcome = [&]() -> const auto& {
+      return cluster_in(session.model()).outcome();
+    };
+    const bool pushes = round <= 6;
+    const gossip_sim::Forecast next =
+        outcome().forecast(pushes ? gossip_sim::Exchange::push : gossip_sim::Exchange::pull);
+    for (const ImVec2 size : play::scene_sizes)
+      CHECK(play::scene_shows(session, fill(texts::offer_cost, {{"count", next.messages}}), size));
+    play::moves(session, pushes ? "push-round ..." : "pull-round ...");
+    CHECK(outcome().spread.exchanges() == next.sent_before + next.messages);
+    const double gain = outcome().newly_informed();
+    CHECK(std::abs(gain - next.gain) <= 1 + 0.1 * gain);
+  }
+  CHECK(play::scene_shows(session, texts::within_budget));
 }
 
 TEST_CASE("The budget puzzle ends as soon as it can't be won", "[gossip-protocol-spread]") {
@@ -233,19 +308,19 @@ TEST_CASE("The budget puzzle ends as soon as it can't be won", "[gossip-protocol
   CHECK(play::moves(session, "pull-round") == texts::budget_sending);
   CHECK(play::moves(session, "...") == texts::budget_short);
   CHECK(session.tasks().status().kind == tasks::Status::Kind::lost);
+  CHECK(play::scene_shows(session, fill(texts::out_of_reach, {{"count", 998}})));
 }
 
-TEST_CASE("Going over the budget is blamed on the most expensive round",
-          "[gossip-protocol-spread]") {
+TEST_CASE("A round that overshoots the budget says by how much", "[gossip-protocol-spread]") {
   Session session{story_sim(), 1};
   play::open_task(session, "budget");
-  while (spread_of(session).exchanges() <= gossip_sim::message_budget)
-    play::moves(session, "push-round ...");
+  for (int round = 1; round <= 6; ++round) play::moves(session, "push-round ...");
+  play::moves(session, "pull-round ... push-round ...");
   const auto& run = spread_of(session);
   CHECK(play::scene_shows(session, texts::over_budget));
-  CHECK(
-      session.tasks().status().sentence ==
-      fill(texts::budget_over_pushing, {{"round", run.round()}, {"cost", run.contacts().size()}}));
+  CHECK(session.tasks().status().sentence ==
+        fill(texts::budget_over,
+             {{"round", 8}, {"cost", 2 * run.history()[7]}, {"excess", run.exchanges() - 2000}}));
 }
 
 TEST_CASE("The solution drops only messages that have an envelope", "[gossip-protocol-spread]") {

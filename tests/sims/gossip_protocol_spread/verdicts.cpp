@@ -43,7 +43,7 @@ class GossipOnlooker {
       const std::uint32_t knew = outcome().spread.history()[rounds++];
       spent += 2 * (mark.id == "push-round" ? knew : 999 - knew);
     }
-    return all_know() && outcome().is_between_rounds() && spent <= 2100;
+    return all_know() && outcome().is_between_rounds() && spent <= 2000;
   }
 
   void check_sentences() const {
