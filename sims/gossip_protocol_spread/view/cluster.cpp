@@ -195,9 +195,10 @@ void label_outcome(const Drawing& drawing, Room& room) {
   const Outcome& outcome = drawing.outcome;
   if (drawing.board.shows(Part::secret)) {
     const bool is_kept = !outcome.knows(guarded_node);
-    // No link passes below and to the right of the node.
+    // The stamp keeps off the link that the news came in on.
     const Box token = drawing.grid.token(guarded_node);
-    draw_stamp(drawing.board, below(moved(token, {0.2f * token.width, 0}), -0.3f, Flush::start),
+    const bool came_from_below = outcome.teller_of(guarded_node) > guarded_node;
+    draw_stamp(drawing.board, beside(token, came_from_below ? Side::above : Side::below, -0.3f),
                is_kept ? texts::never_heard : texts::found_out_label,
                is_kept ? Color::good : Color::bad);
     return;

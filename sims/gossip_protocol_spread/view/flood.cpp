@@ -75,7 +75,7 @@ void draw_fixed_link(const Drawing& drawing, Room& room, std::size_t index) {
   room.take(route);
   if (!is_cut) {
     if (board.shows(Part::secret) && outcome.spread.round() == 1 && board.allows(toggle.command))
-      draw_scissors(board, route.at(0.44f));
+      draw_scissors(board, route.at(0.4f));
     return;
   }
   // The news got as far as the cut.

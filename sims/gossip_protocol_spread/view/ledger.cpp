@@ -76,15 +76,39 @@ void draw_spending(const Drawing& drawing, Box row) {
   draw_limit(board, track);
 }
 
-// A button for one kind of round, with what it would cost and bring.
-void draw_offer(const Drawing& drawing, Box row, Exchange exchange) {
+// Draws the button for one kind of round, and returns the room beside it.
+Box draw_round_chip(Board& board, Box row, Exchange exchange) {
+  const bool pulls = exchange == Exchange::pull;
+  const float width =
+      std::max(chip_size(board, texts::push_chip).x, chip_size(board, texts::pull_chip).x);
+  draw_chip(board, inside(cut_left(row, width + 0.7f * board.em()), Side::left, 0.1f),
+            {pulls ? texts::pull_chip : texts::push_chip,
+             {{pulls ? "pull-round" : "push-round", {}}},
+             style_color(exchange)});
+  return row;
+}
+
+void draw_total(const Drawing& drawing, const Box& line, Exchange exchange) {
+  std::size_t rounds = 0;
+  std::size_t messages = 0;
+  for (const RoundCost& round : drawing.outcome.costs) {
+    if (round.exchange != exchange) continue;
+    ++rounds;
+    messages += round.messages;
+  }
+  draw_text(drawing.board, inside(line, Side::left, 0),
+            fill(texts::style_total, {{"rounds", rounds}, {"count", messages}}),
+            style_color(exchange));
+}
+
+// What one more round of this kind would cost and bring.
+void draw_offer(const Drawing& drawing, Box row, const BudgetTrack& track, Exchange exchange) {
   const auto& [board, plan, grid, outcome] = drawing;
   const bool pulls = exchange == Exchange::pull;
   const Color color = style_color(exchange);
   const Forecast next = outcome.forecast(exchange);
   const Pen::Scope noun = board.as_noun(color);
 
-  const BudgetTrack track{cut_bottom(row, 0.55f * board.em())};
   board.box(track.span(0, message_budget), 2, {board.theme().rail});
   const float from = board.canvas().tween("offer-from", static_cast<float>(next.sent_before));
   const float cost =
@@ -93,13 +117,6 @@ void draw_offer(const Drawing& drawing, Box row, Exchange exchange) {
   draw_cost(board, track, from, from + cost, color);
   draw_limit(board, track);
 
-  cut_bottom(row, 0.35f * board.em());
-  const float chip_width =
-      std::max(chip_size(board, texts::push_chip).x, chip_size(board, texts::pull_chip).x);
-  draw_chip(board, inside(cut_left(row, chip_width + 0.7f * board.em()), Side::left, 0.1f),
-            {pulls ? texts::pull_chip : texts::push_chip,
-             {{pulls ? "pull-round" : "push-round", {}}},
-             color});
   const Box line = cut_top(row, row.height / 2);
   const bool is_affordable = next.sent_before + next.messages <= message_budget;
   const Box price =
@@ -120,12 +137,19 @@ void draw_offer(const Drawing& drawing, Box row, Exchange exchange) {
 void draw_ledger(const Drawing& drawing, Box area) {
   Board& board = drawing.board;
   draw_spending(drawing, cut_top(area, 3.2f * board.em()));
-  if (drawing.outcome.converged_in() && drawing.outcome.is_between_rounds()) return;
+  const bool is_over = drawing.outcome.is_over();
   const float height = area.height / 2;
   for (const Exchange exchange : {Exchange::push, Exchange::pull}) {
     Box row = cut_top(area, height);
     cut_top(row, 0.55f * board.em());
-    draw_offer(drawing, row, exchange);
+    const BudgetTrack track{cut_bottom(row, 0.55f * board.em())};
+    cut_bottom(row, 0.35f * board.em());
+    const Box words = draw_round_chip(board, row, exchange);
+    if (is_over) {
+      draw_total(drawing, words, exchange);
+    } else {
+      draw_offer(drawing, words, track, exchange);
+    }
   }
 }
 

@@ -122,7 +122,8 @@ void draw_key(const Drawing& drawing, const Box& line) {
     board.disc(sign->center(), 0.45f * em, {0, board.hue(Color::read).fill, 0.2f * em});
   if (outcome.settings.is_flood || outcome.closing_transfers().empty()) return;
   if (const auto sign = key.add(texts::key_no_news, 1.4f))
-    draw_message_arrow(board, {sign->left_middle(), sign->right_middle()}, false);
+    draw_message_arrow(
+        board, {Point{sign->left_middle()} + Point{0.3f * em, 0}, sign->right_middle()}, false);
 }
 
 void draw_figure(const Drawing& drawing, Box area) {
@@ -245,11 +246,7 @@ void draw_budget(const Drawing& drawing, Box area) {
   const auto& [board, plan, grid, outcome] = drawing;
   draw_ledger(drawing, cut_bottom(area, plan.ledger_height).inset_by(0.25f * board.em()));
   const Standing standing = standing_of(outcome);
-  const bool is_lost = standing == Standing::over_budget || standing == Standing::out_of_reach;
-  draw_dots(drawing, draw_floor(board, area), [&](std::uint32_t node) {
-    const NodeStatus status = drawing.outcome.shown(node);
-    return is_lost && status == NodeStatus::unknown ? Color::bad : color_of(status);
-  });
+  draw_nodes(drawing, area, board.em());
   if (standing == Standing::met)
     draw_stamp(board, area.center(), texts::within_budget, Color::good, Size::subhead);
   if (standing == Standing::over_budget)

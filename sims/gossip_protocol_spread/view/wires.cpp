@@ -17,7 +17,7 @@ using namespace cast;
 // An arrow to each informed node, from the peer that told it first.
 void draw_tree(const Drawing& drawing) {
   const auto& [board, plan, grid, outcome] = drawing;
-  const Pen::Scope faint = board.fade(outcome.is_over() ? 0 : 0.25f);
+  const Pen::Scope faint = board.fade(outcome.is_over() ? 0 : 0.35f);
   for (std::uint32_t node = 0; node < grid.size(); ++node) {
     if (const auto teller = outcome.teller_of(node)) draw_branch(board, grid.route(*teller, node));
   }
@@ -218,15 +218,18 @@ void at_scale(Board& board, const Route& route, float scale,
 }
 
 void draw_message_arrow(Board& board, const Route& route, bool brings_news) {
-  const Pen::Scope fading = board.fade(brings_news ? 0 : 0.2f);
   at_scale(board, route, brings_news ? 0.8f : 0.42f, [&](const Route& scaled) {
     draw_wire(board, scaled, brings_news ? Color::write : Color::down);
   });
 }
 
 void draw_branch(Board& board, const Route& route) {
-  at_scale(board, route, 0.52f,
-           [&](const Route& scaled) { draw_wire(board, scaled, Color::good); });
+  at_scale(board, route, 0.52f, [&](const Route& scaled) {
+    draw_wire(board, scaled, Color::good);
+    // A thin line needs the contrast of text, or it is lost on the dark ground.
+    const float width = wire_width(board);
+    board.line(scaled.trimmed(0, 2.4f * width), board.hue(Color::good).text, width);
+  });
 }
 
 void draw_small_envelope(Board& board, Point at, float width, Color color) {
