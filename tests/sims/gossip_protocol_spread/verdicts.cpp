@@ -1,6 +1,7 @@
 // Under random play, each goal is won exactly when its words hold, and every sentence agrees with the scene.
 
 #include <algorithm>
+#include <bit>
 #include <catch2/catch_test_macros.hpp>
 
 #include "../goal_play.hpp"
@@ -82,7 +83,10 @@ class GossipOnlooker {
     const std::string counter =
         fill(texts::counter,
              {{"round", counted_round()}, {"informed", informed_.size()}, {"live", live_}});
-    if (figure_.is_drawn()) CHECK(figure_.shows(counter));
+    // The secret's scene counts cuts instead.
+    const bool is_secret = figure_.goals().started == 1U;
+    const std::string cuts = fill(texts::cuts_left, {{"count", 2 - std::popcount(outcome().cuts)}});
+    if (figure_.is_drawn()) CHECK(figure_.shows(is_secret ? cuts : counter));
     if (!outcome().has_started) return;
     const std::string described = play::narrated(figure_.session()).describe();
     INFO(described);
