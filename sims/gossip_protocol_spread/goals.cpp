@@ -11,9 +11,8 @@ using namespace tasks;
 
 Status judge_spread(const GossipProtocolSpread& model) {
   const Outcome& outcome = model.outcome();
-  // An automatic run gets its verdict along with its result.
-  const bool is_playing = outcome.settings.is_automatic && !outcome.is_paused && !outcome.is_over();
-  return outcome.converged_in() && !is_playing ? won(texts::goal_spread_met) : Status{};
+  // An automatic run gets its verdict once Start Gossip could replace it, and no later.
+  return outcome.converged_in() && !outcome.is_ticking() ? won(texts::goal_spread_met) : Status{};
 }
 
 }  // namespace

@@ -68,7 +68,7 @@ void draw_fixed_link(const Drawing& drawing, Room& room, std::size_t index) {
   const touch::Action toggle{{cut_id(link), !is_cut},
                              fill(is_cut ? texts::touch_repair : texts::touch_cut,
                                   {{"from", link.from + 1}, {"to", link.to + 1}})};
-  const Pen::Scope faint = board.fade(has_leaked && !is_leak && !is_cut ? 0.55f : 0);
+  const Pen::Scope faint = board.fade(has_leaked && !is_leak && !is_cut ? 0.35f : 0);
   at_scale(board, route, is_leak ? 1 : link_scale, [&](const Route& scaled) {
     draw_link(board, {scaled, is_cut, toggle, 0.5f, flow});
   });

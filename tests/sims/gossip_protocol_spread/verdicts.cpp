@@ -27,10 +27,9 @@ class GossipOnlooker {
     }
   }
 
-  // An automatic run plays to its end first.
+  // The verdict is there by the time that another run can start.
   bool has_spread() const {
-    const bool plays_on = outcome().settings.is_automatic && !outcome().is_paused;
-    return all_know() && !(plays_on && figure_.session().model().moving());
+    return all_know() && play::enabled(figure_.session().model(), "start");
   }
   bool has_kept_secret() const {
     return figure_.session().tasks().attempt().was_attacked && !distributed::contains(informed_, 5);
