@@ -9,6 +9,8 @@ using distributed::gossip::News;
 
 namespace {
 
+constexpr std::size_t most_gray_arrows = 8;
+
 Fate fate_of(const Outcome& outcome, std::size_t index, std::uint32_t from, std::uint32_t to) {
   const GossipRun::Contact& contact = outcome.spread.contacts()[index];
   if (outcome.is_held(index)) return Fate::held;
@@ -30,25 +32,6 @@ bool Settings::fits_links() const {
          exchange == Exchange::push && loss_percent == 0;
 }
 
-Settings Settings::for_goal(Goal goal) const {
-  if (goal != Goal::scale && goal != Goal::stop) return *this;
-  Settings kept;
-  if (goal == Goal::scale) {
-    kept.nodes = many_nodes;
-    kept.stops_at_convergence = true;
-  } else {
-    if (is_small()) kept.nodes = nodes;
-    kept.loss_percent = loss_percent;
-  }
-  if (down_number <= kept.nodes) kept.down_number = down_number;
-  return kept;
-}
-
-bool Outcome::misses_terms() const {
-  const auto rounds = converged_in();
-  return goal == Goal::scale && rounds && (*rounds > deadline || peak() > traffic_limit);
-}
-
 // --- The run
 
 bool Outcome::is_running() const {
@@ -59,7 +42,7 @@ bool Outcome::is_running() const {
 }
 
 bool Outcome::can_start() const {
-  if (!is_running() || needs_new_attempt()) return true;
+  if (!is_running()) return true;
   return !is_ticking() && (settings.is_automatic || converged_in());
 }
 
@@ -71,10 +54,27 @@ std::optional<std::uint32_t> Outcome::converged_in() const {
   return round;
 }
 
+std::size_t Outcome::peak() const {
+  std::size_t most = 0;
+  for (const RoundCost& round : costs) most = std::max(most, round.messages);
+  return most;
+}
+
+Forecast Outcome::forecast(Exchange exchange) const {
+  const bool is_in_flight = spread.round() > 0 && !is_between_rounds();
+  const std::uint32_t informed = is_in_flight ? informed_before() : spread.informed();
+  const std::uint32_t senders = exchange == Exchange::pull ? spread.live() - informed : informed;
+  const std::vector<double> curve = distributed::gossip::expected_curve(
+      exchange, spread.live(), settings.fanout, settings.loss(), 1, informed);
+  return {.sent_before = spread.exchanges() - (is_in_flight ? spread.contacts().size() : 0),
+          .senders = senders,
+          .messages = senders * settings.fanout,
+          .gain = static_cast<std::uint32_t>(std::lround(curve.back() - informed))};
+}
+
 // --- The latest round
 
 bool Outcome::is_round_crowded() const {
-  constexpr std::size_t most_gray_arrows = 8;
   return spread.contacts().size() > newly_informed() + most_gray_arrows;
 }
 
@@ -88,6 +88,19 @@ std::vector<Transfer> Outcome::transfers() const {
     const std::uint32_t to = is_reply ? contact.from : contact.to;
     all.push_back({from, to, fate_of(*this, i, from, to), i, contact.news != News::none});
   }
+  return all;
+}
+
+bool Outcome::is_last_to_tell(std::uint32_t node) const {
+  return spread.complete() && arrivals.empty() && nodes[node].heard_round + 1 == spread.round();
+}
+
+std::vector<Transfer> Outcome::closing_transfers() const {
+  const auto last = std::count_if(spread.contacts().begin(), spread.contacts().end(),
+                                  [this](const auto& one) { return is_last_to_tell(one.from); });
+  if (static_cast<std::size_t>(last) > most_gray_arrows) return {};
+  std::vector<Transfer> all = transfers();
+  std::erase_if(all, [this](const Transfer& one) { return !is_last_to_tell(one.from); });
   return all;
 }
 
@@ -203,32 +216,12 @@ std::uint32_t Outcome::crashed_with_news() const {
   return count;
 }
 
-bool Outcome::is_in_head_start() const {
-  if (goal != Goal::stop || converged_in()) return false;
-  return spread.round() < head_start || (spread.round() == head_start && !is_between_rounds());
-}
-
-std::uint32_t Outcome::informed_in_head_start() const {
-  std::uint32_t count = spread.history()[head_start];
-  for (const Crash& crash : crashes) count += crash.round == head_start && crash.had_news;
-  return count;
-}
-
 Verdict Outcome::verdict() const {
   if (crashes.empty()) return Verdict::none;
   if (converged_in()) return Verdict::survived;
   // A delayed message can still bring the news back.
   const bool is_gone = is_over() && spread.informed() == 0 && in_flight.empty();
   return is_gone ? Verdict::stopped : Verdict::none;
-}
-
-std::uint32_t Outcome::first_survivor() const {
-  std::uint32_t first = 0;
-  for (std::uint32_t node = 0; node < nodes.size(); ++node) {
-    if (!knows(first) || (knows(node) && nodes[node].heard_round < nodes[first].heard_round))
-      first = node;
-  }
-  return first;
 }
 
 // --- Comparisons
@@ -238,7 +231,7 @@ std::uint32_t Outcome::rounds_with(std::uint32_t fanout) const {
 }
 
 bool Outcome::has_untried_settings() const {
-  return (converged_in() || verdict() == Verdict::stopped || is_readers_turn()) &&
+  return (converged_in() || verdict() == Verdict::stopped) &&
          (settings.fanout != tried_fanout || settings.loss_percent != tried_loss_percent);
 }
 

@@ -28,15 +28,6 @@ constexpr std::uint32_t largest_drawn = 24;  // larger clusters record no messag
 constexpr std::uint32_t highest_fanout = 4;
 constexpr std::uint32_t most_crashes = 4;  // by the reader, in one run
 
-enum class Goal { none, spread, scale, stop };
-
-// The terms of Goal::scale. Fanout 2 nearly always misses the deadline, and fanout 4 breaks the limit.
-constexpr std::uint32_t many_nodes = 1000;
-constexpr std::uint32_t deadline = 9;          // in rounds
-constexpr std::uint32_t traffic_limit = 3000;  // messages per round
-// Goal::stop waits for the reader after this many rounds. With fanout 1, at most four nodes know by then.
-constexpr std::uint32_t head_start = 2;
-
 constexpr Milliseconds messages_end = 1100ms;  // into a round
 constexpr Milliseconds held_at = 300ms;        // every message has left, and none has arrived
 constexpr Milliseconds request_latency = 450ms;
@@ -67,8 +58,6 @@ struct Settings {
   bool holds_messages() const { return drop_budget > 0 && !is_flood; }
   /// Whether this is the cluster that the fixed links were laid out for.
   bool fits_links() const;
-  /// These settings, as far as the goal can be played with them.
-  Settings for_goal(Goal goal) const;
   /// What the core's algorithms are run with.
   GossipRun::Options options() const {
     return {.nodes = nodes,
@@ -141,9 +130,16 @@ struct Broadcast {
 
 /// What one round of gossip cost.
 struct RoundCost {
-  std::uint32_t round = 0;
   std::size_t messages = 0;
   Exchange exchange = Exchange::push;
+};
+
+/// What a round would cost and bring.
+struct Forecast {
+  std::uint64_t sent_before;  // in the earlier rounds
+  std::uint32_t senders;
+  std::uint32_t messages;
+  std::uint32_t gain;  // the expected number of newly informed nodes
 };
 
 /// A node that the reader crashed.
@@ -158,13 +154,6 @@ enum class Verdict { none, stopped, survived };
 
 struct Outcome {
   Settings settings;
-  Settings readers_settings;  // set aside while a goal has its own
-  Goal goal = Goal::none;
-
-  /// Whether the goal fixes the cluster and its network.
-  bool has_goal_settings() const { return goal == Goal::scale || goal == Goal::stop; }
-  /// Whether the run has converged too late for Goal::scale, or with too much traffic.
-  bool misses_terms() const;
 
   // --- The run
 
@@ -175,8 +164,7 @@ struct Outcome {
   std::vector<Node> nodes;
   std::uint32_t run_fanout = 0;  // 0 if the settings have changed since it started
   std::uint32_t most_sent = 0;   // by one node
-  std::uint64_t pulls = 0;       // the contacts made in pull rounds
-  RoundCost costliest;           // the first of its most expensive rounds
+  std::vector<RoundCost> costs;  // of each round until it converged
   // The settings with which the news last spread.
   std::uint32_t tried_fanout = 0;
   int tried_loss_percent = 0;
@@ -197,7 +185,9 @@ struct Outcome {
   /// The round in which the news reached the last node, once it has.
   std::optional<std::uint32_t> converged_in() const;
   /// The messages in its busiest round so far, until it converged.
-  std::size_t peak() const { return costliest.messages; }
+  std::size_t peak() const;
+  /// For a round of push or of pull, from where the last finished round left the cluster.
+  Forecast forecast(Exchange exchange) const;
   /// The live nodes that won't know by the end of this round.
   std::uint32_t uninformed() const { return spread.live() - spread.informed(); }
   Calls calls() const { return {spread.exchanges(), spread.informed() + crashed_with_news()}; }
@@ -220,6 +210,11 @@ struct Outcome {
   /// Whether so many of its messages bring no news that their arrows would make a tangle.
   bool is_round_crowded() const;
   std::vector<Transfer> transfers() const;
+  /// Whether it came after convergence, and this node was among the last to hear, so it passes the
+  /// news on for the first time.
+  bool is_last_to_tell(std::uint32_t node) const;
+  /// The messages of those nodes, unless their arrows would make a tangle.
+  std::vector<Transfer> closing_transfers() const;
   /// Whether a message in flight will be the first to inform its receiver.
   bool brings_news(const Message& message) const;
   /// The number of a contact's message if that is in flight, and otherwise 0.
@@ -264,29 +259,15 @@ struct Outcome {
 
   std::vector<Crash> crashes;
 
-  bool allows_crashes() const { return goal == Goal::stop || settings.is_playable(); }
   std::uint32_t crashes_left() const {
     return most_crashes - static_cast<std::uint32_t>(crashes.size());
   }
   /// Null unless the reader crashed this node.
   const Crash* crash_of(std::uint32_t node) const;
   std::uint32_t crashed_with_news() const;
-  /// Whether Goal::stop has yet to let the reader crash nodes.
-  bool is_in_head_start() const;
-  bool is_readers_turn() const {
-    return goal == Goal::stop && is_spreading() && !is_in_head_start() && !is_ticking();
-  }
-  /// Whether the reader is done with this attempt at Goal::stop, though the news is still spreading.
-  bool needs_new_attempt() const {
-    return goal == Goal::stop && (crashes_left() == 0 || has_untried_settings());
-  }
-  /// How many nodes knew when the head start ended, which it must have.
-  std::uint32_t informed_in_head_start() const;
   /// Whether the news is out, but hasn't reached every live node.
   bool is_spreading() const { return is_running() && has_noticed() && !converged_in(); }
   Verdict verdict() const;
-  /// The live node that has known the longest. Some live node must know.
-  std::uint32_t first_survivor() const;
 
   // --- Comparisons
 
@@ -297,9 +278,11 @@ struct Outcome {
   /// The latest run that converged with each fanout, up to that round, while the other settings hold.
   std::map<std::uint32_t, History> results;
 
+  /// Whether Reset has left results in the chart, and no run beside them.
+  bool has_only_earlier_runs() const { return !has_started && !results.empty(); }
   /// How many rounds that run took, or 0 if there is none.
   std::uint32_t rounds_with(std::uint32_t fanout) const;
-  /// Whether the fanout or the loss rate has changed since the run converged, was stopped or began to wait for crashes.
+  /// Whether the fanout or the loss rate has changed since the run converged or was stopped.
   bool has_untried_settings() const;
   /// A fanout other than this one that has a finished run: that of the run on screen, or else the lowest.
   std::optional<std::uint32_t> fanout_to_compare_with(std::uint32_t fanout) const;

@@ -79,6 +79,10 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
       curve.is_current ? current_route(board, plot, curve, outcome) : plot.route(curve);
   // A band still shows when a run follows it exactly.
   if (curve.is_expected) return board.line(route, board.theme().rail, 0.62f * em);
+  if (outcome.has_only_earlier_runs()) {
+    board.dashes(route, color, 0.7f * width, 0, 2 * width);
+    return draw_point(board, curve, route.at(1), 0.34f * em);
+  }
   board.line(route, color, width);
   for (const Point point : route.points()) {
     if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
@@ -100,31 +104,17 @@ void draw_name(Board& board, Box line, const Curve& curve) {
 }
 
 // The curves rise, so they leave the lower right corner free.
-void draw_legend(Board& board, Box plot, const std::vector<Curve>& curves) {
+Box draw_legend(Board& board, Box plot, const std::vector<Curve>& curves) {
   float width = 0;
   for (const Curve& curve : curves) width = std::max(width, board.measure(curve.name).x);
   const float pitch = 1.25f * board.em();
   cut_bottom(plot, 0.15f * board.em());
   Box column = cut_right(plot, width + 1.4f * board.em());
-  Box legend = cut_bottom(column, pitch * static_cast<float>(curves.size()));
+  const Box legend = cut_bottom(column, pitch * static_cast<float>(curves.size()));
   board.box(legend, 1, {board.theme().region});
-  for (const Curve& curve : curves) draw_name(board, cut_top(legend, pitch), curve);
-}
-
-// The deadline to reach every node by, or the most informed nodes that the reader's crashes can stop.
-void draw_goal_line(Board& board, const Plot& plot, Goal goal) {
-  const Type type{.color = board.hue(Color::bad).text};
-  const auto draw = [&](const Route& line, Side side, Flush flush, const std::string& words) {
-    board.dashes(line, type.color, 2, 8, 6);
-    board.text(beside(Box::around(line.at(1), 0, 0), side, 0.35f, flush), words, type);
-  };
-  if (goal == Goal::scale) {
-    draw({plot.at(deadline, 0), plot.at(deadline, plot.live)}, Side::above, Flush::center,
-         with_count(texts::deadline_mark, deadline));
-  } else if (goal == Goal::stop) {
-    draw({plot.at(0, most_crashes), plot.at(plot.last_round, most_crashes)}, Side::below,
-         Flush::end, with_count(texts::crashes_mark, most_crashes));
-  }
+  Box rest = legend;
+  for (const Curve& curve : curves) draw_name(board, cut_top(rest, pitch), curve);
+  return legend;
 }
 
 }  // namespace
@@ -144,7 +134,7 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
   // Only the levels near the middle have to fit beside the title.
   const float level_width = board.measure(number_text(std::ceil(0.7f * live))).x;
   cut_left(box, std::max(unit.width + 0.4f * em, title.width + level_width) + 0.9f * em);
-  cut_top(box, outcome.goal == Goal::scale ? 1.35f * unit.height : unit.height / 2);
+  cut_top(box, unit.height / 2);
   cut_right(box, 1.1f * em);
   const Plot plot{.box = box,
                   .last_round = board.canvas().tween("last-round", static_cast<float>(rounds)),
@@ -179,10 +169,14 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
     draw_tick(round, {.color = board.theme().text_soft, .is_bold = false});
   board.line({box.top_left(), plot.at(0, 0), box.bottom_right()}, board.theme().text_soft, 1.5f);
 
-  draw_goal_line(board, plot, outcome.goal);
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
     draw_curve(board, plot, *curve, outcome);
-  if (!curves.empty() && outcome.goal != Goal::stop) draw_legend(board, box, curves);
+  if (curves.empty()) return;
+  const Box legend = draw_legend(board, box, curves);
+  if (outcome.has_only_earlier_runs()) {
+    draw_chip(board, left_of(moved(legend, {0, -0.3f * em}), 0.5f, Flush::end),
+              {texts::clear_chart, {{"clear-chart", {}}}});
+  }
 }
 
 }  // namespace microsims::gossip_sim
