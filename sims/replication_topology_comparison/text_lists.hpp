@@ -29,8 +29,7 @@ constexpr Named merge_rules[] = {
     {"merge-larger", rule_larger}, {"merge-sum", rule_sum}, {"merge-per-writer", rule_per_writer}};
 /// Indexed by TrialResult::Ending.
 constexpr const char* endings[] = {"pending", "no-leader",   "too-few-nodes", "answered",
-                                   "lost",    "stranded",    "ordered",       "overwritten",
-                                   "merged",  "two-versions"};
+                                   "ordered", "overwritten", "merged",        "two-versions"};
 constexpr Named keeps[] = {{"keep-first", button_keep_first}, {"keep-second", button_keep_second}};
 
 /// A row of the scorecards, with a rating for each topology.

@@ -195,10 +195,6 @@ class Clusters {
   void deliver(Topology topology, NodeId node);
   /// Lets all nodes bring each other up to date.
   void sync(Topology topology);
-  /// Stops holding the copies that node 1 needs before it can acknowledge a write.
-  void release_awaited_copies();
-  /// Stops holding copies for good.
-  void release_copies();
 
   /// Whether nodes 1 and 2 are partitioned from the others. Ann is on their side, and Ben isn't.
   bool is_cable_cut() const { return is_cable_cut_; }

@@ -95,17 +95,6 @@ void Clusters::sync(Topology topology) {
   resume_replication(topology);
 }
 
-void Clusters::release_awaited_copies() {
-  for (const Topology topology : {Topology::single_leader, Topology::multi_leader}) {
-    for (NodeId node = 1; node < copies_needed(topology); ++node) set_link(topology, 0, node, true);
-  }
-}
-
-void Clusters::release_copies() {
-  rules_.holds_copies = false;
-  for (const Topology topology : all_topologies) sync(topology);
-}
-
 void Clusters::set_cable_cut(bool is_cut) {
   is_cable_cut_ = is_cut;
   for (const Topology topology : all_topologies) {

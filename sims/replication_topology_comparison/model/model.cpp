@@ -32,8 +32,7 @@ ReplicationTopologyComparison::ReplicationTopologyComparison(distributed::Genera
 
 // Old measurements would be misleading under new settings, so any change resets all three databases.
 void ReplicationTopologyComparison::reset_scene() {
-  if (drill() != Drill::none) return start_drill();
-  if (trial_) return start_trial({trial_->kind}, health());
+  if (trial_) return start_trial(*trial_, health());
   use_clusters(world_, rules_, {});
 }
 
@@ -53,7 +52,6 @@ void ReplicationTopologyComparison::act_on_clusters(Callback<void()> action) {
 
 void ReplicationTopologyComparison::declare() {
   controls_.choice("topology", texts::topology, topology_, texts::topologies)
-      .when([this] { return drill() == Drill::none; }, texts::goal_judges_single)
       .shown(Shown::main)
       .effect(Effect::changes_view);
   declare_writes();
@@ -63,7 +61,6 @@ void ReplicationTopologyComparison::declare() {
         .toggle(
             node_id(node), node_name(node), [this, node] { return is_up(node); },
             [this, node](bool on) { set_up(node, on); })
-        .when([this] { return !is_awaiting_ack(); }, texts::wait_for_ack)
         .in_scene(MarkKind::heal, MarkKind::cut);
   }
   declare_hands_on();
@@ -71,10 +68,7 @@ void ReplicationTopologyComparison::declare() {
 }
 
 void ReplicationTopologyComparison::declare_writes() {
-  const auto write = [this] {
-    if (has_drill_goal()) return start_drill();
-    act_on_clusters([this] { protocol_.write(topology_); });
-  };
+  const auto write = [this] { act_on_clusters([this] { protocol_.write(topology_); }); };
   controls_.button("simulate-write", texts::simulate_write, MarkKind::write, write)
       .when([this] { return !full(); }, full_run)
       .shown(Shown::main);
@@ -263,7 +257,7 @@ bool ReplicationTopologyComparison::is_hidden(const Message& message) const {
   using Kind = distributed::replication::DatabaseMessageKind;
   if (!trial_ || message.from % Clusters::lanes_each == 0) return false;
   const Kind kind{message.kind};
-  if (!trial_->is_timed()) return kind != Kind::data && kind != Kind::anti_entropy;
+  if (!is_timed(*trial_)) return kind != Kind::data && kind != Kind::anti_entropy;
   if (kind != Kind::ack || message.to % Clusters::lanes_each == 0)
     return kind == Kind::anti_entropy;
   return rules_.replication == Replication::asynchronous;
@@ -364,7 +358,6 @@ void ReplicationTopologyComparison::record_new_events(Milliseconds at) {
   }
   logged_.undecided = undecided;
   log_failover(at);
-  advance_drill();
 }
 
 }  // namespace microsims

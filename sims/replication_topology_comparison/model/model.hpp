@@ -4,7 +4,7 @@
 //
 //   Simulate Write, the story ──┐                               ┌─► TopologyOutcome ─┐   view, narrator,
 //                               ├─► Clusters (core) ──► Ledger ─┤                    ├─► goals, state()
-//   a row's Trial ──────────────┘                               └─► TrialResults ────┘   and metrics
+//   a row's trial ──────────────┘                               └─► TrialResults ────┘   and metrics
 
 #include <array>
 #include <bitset>
@@ -52,8 +52,6 @@ struct RejectedDeposit {
   Clusters::Rejection why;
 };
 
-enum class TopologyGoal { none, compare, lose, survive };
-
 /// The textbook's ratings of a topology.
 std::vector<Metric> scorecard_of(Topology topology);
 
@@ -69,19 +67,13 @@ class ReplicationTopologyComparison
   const Rules& rules() const { return rules_; }
   const Clusters& clusters() const { return protocol_; }
   /// The trial that the clusters are running, if any.
-  const std::optional<Trial>& trial() const { return trial_; }
+  const std::optional<TrialKind>& trial() const { return trial_; }
   /// Only while there is a trial.
   TrialResults results() const { return results_of(*trial_, protocol_); }
-  /// Whether it has acknowledged one of the reader's own writes since a goal was started or left.
+  /// Whether it has acknowledged one of the reader's own writes in this run.
   bool has_acknowledged(Topology topology) const {
     return has_acknowledged_[static_cast<std::size_t>(topology)];
   }
-  TopologyGoal goal() const { return TopologyGoal::none; }
-  Drill drill() const { return trial_ ? trial_->drill : Drill::none; }
-  /// Whether the third goal has yet to crash this node.
-  bool is_doomed(NodeId node) const;
-  /// Whether a drill's write is in flight. A crash then would make the client resend it, and prove nothing.
-  bool is_awaiting_ack() const;
   bool is_up(NodeId node) const { return protocol_.up(node); }
   /// Whether all nodes are up and can reach each other.
   bool is_healthy() const;
@@ -109,6 +101,7 @@ class ReplicationTopologyComparison
   /// The highlighted topology's measurements, and how many acknowledged writes all three have lost.
   std::vector<Metric> metrics() const override;
   double time_scale() const override;
+  bool is_playing_run() const override { return trial_ || protocol_.is_failover_pending(); }
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override { return database_message_kinds(); }
@@ -139,11 +132,8 @@ class ReplicationTopologyComparison
 
   void declare_trials();
   Health health() const;
-  bool has_drill_goal() const { return goal() >= TopologyGoal::lose; }
   void set_up(NodeId node, bool up);
-  void start_drill();
-  void start_trial(const Trial& trial, const Health& health);
-  void advance_drill();
+  void start_trial(TrialKind kind, const Health& health);
   void leave_trial();
 
   /// What has already been logged about the current clusters.
@@ -159,7 +149,7 @@ class ReplicationTopologyComparison
   World world_;
   Rules rules_;
   Logged logged_;
-  std::optional<Trial> trial_;
+  std::optional<TrialKind> trial_;
   enum class Reads { own_writes, stale } reads_see_ = Reads::own_writes;
   enum class City { tokyo, new_york } ben_in_ = City::tokyo;
   std::bitset<all_topologies.size()> has_acknowledged_;

@@ -46,7 +46,7 @@ std::vector<Metric> ReplicationTopologyComparison::metrics() const {
 
 void ReplicationTopologyComparison::state(Json& json) const {
   json.member("topology", id_of(topology_));
-  if (trial_) json.member("test", texts::switch_of(trial_->kind).test);
+  if (trial_) json.member("test", texts::switch_of(*trial_).test);
   json.key("panels").object([&] {
     for (const Topology topology : all_topologies) {
       json.key(id_of(topology)).object([&] {

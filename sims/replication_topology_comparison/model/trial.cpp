@@ -17,28 +17,23 @@ TrialResult::Ending ending_without_answer(const Clusters& clusters, Topology top
   return lacks_leader ? TrialResult::no_leader : TrialResult::too_few_nodes;
 }
 
-TrialResult::Ending ending_of_writes(const Trial& trial, const Clusters& clusters,
-                                     Topology topology) {
-  const Ledger ledger{clusters, topology};
-  const bool has_lost = ledger.total(DepositFate::lost) > 0;
-  if (has_lost && topology == Topology::single_leader) return TrialResult::lost;
+TrialResult::Ending ending_of_writes(TrialKind trial, const Clusters& clusters, Topology topology) {
   for (const WriteRecord& write : clusters.of(topology).writes()) {
     if (write.acknowledged_at == never) return ending_without_answer(clusters, topology);
   }
-  if (!trial.is_timed() && clusters.moving(topology)) return TrialResult::pending;
-  if (has_lost) return TrialResult::overwritten;
-  if (ledger.total(DepositFate::stranded) > 0) return TrialResult::stranded;
-  if (trial.is_timed()) return TrialResult::answered;
+  if (is_timed(trial)) return TrialResult::answered;
+  if (clusters.moving(topology)) return TrialResult::pending;
+  if (Ledger{clusters, topology}.total(DepositFate::lost) > 0) return TrialResult::overwritten;
   if (clusters.conflicts(topology).empty()) return TrialResult::ordered;
   return clusters.rules().policy == ConflictPolicy::crdt ? TrialResult::merged
                                                          : TrialResult::two_versions;
 }
 
-TrialResult result_of(const Trial& trial, const Clusters& clusters, Topology topology) {
+TrialResult result_of(TrialKind trial, const Clusters& clusters, Topology topology) {
   TrialResult result;
   result.has_waited_for_failover =
       topology == Topology::single_leader && clusters.has_waited_for_failover();
-  if (trial.kind == TrialKind::reads) {
+  if (trial == TrialKind::reads) {
     for (const NodeId node : World::all)
       result.busiest = std::max(result.busiest, clusters.reads_served(topology, node));
     result.ending = clusters.are_reads_answered(topology)
@@ -47,7 +42,7 @@ TrialResult result_of(const Trial& trial, const Clusters& clusters, Topology top
     return result;
   }
   result.ending = ending_of_writes(trial, clusters, topology);
-  if (!trial.is_timed()) return result;
+  if (!is_timed(trial)) return result;
   const std::vector<WriteRecord>& writes = clusters.of(topology).writes();
   result.wait = clusters.now() - writes.back().sent_at;
   if (writes.front().acknowledged_at == never) return result;
@@ -68,10 +63,10 @@ bool contradicts_latency_rating(const TrialResults& results, Topology topology) 
   return !is_single_beaten && wait_in(topology) == single;
 }
 
-bool contradicts_rating(const Trial& trial, const TrialResults& results, Topology topology) {
+bool contradicts_rating(TrialKind trial, const TrialResults& results, Topology topology) {
   const TrialResult& result = results[static_cast<std::size_t>(topology)];
   const bool is_single = topology == Topology::single_leader;
-  switch (trial.kind) {
+  switch (trial) {
     case TrialKind::latency:
       return contradicts_latency_rating(results, topology);
     case TrialKind::reads:
@@ -90,12 +85,11 @@ bool contradicts_rating(const Trial& trial, const TrialResults& results, Topolog
 
 }  // namespace
 
-void send_requests(const Trial& trial, Clusters& clusters) {
-  if (trial.drill == Drill::held) clusters.release_awaited_copies();
+void send_requests(TrialKind trial, Clusters& clusters) {
   for (const Topology topology : all_topologies) {
-    if (trial.kind == TrialKind::reads) clusters.start_reads(topology);
-    if (trial.kind == TrialKind::conflicts) clusters.write_concurrently(topology);
-    if (trial.is_timed()) clusters.write_nearby(topology, trial.kind == TrialKind::geography);
+    if (trial == TrialKind::reads) clusters.start_reads(topology);
+    if (trial == TrialKind::conflicts) clusters.write_concurrently(topology);
+    if (is_timed(trial)) clusters.write_nearby(topology, trial == TrialKind::geography);
   }
 }
 
@@ -104,13 +98,13 @@ bool are_decided(const TrialResults& results) {
                       [](const TrialResult& each) { return each.ending == TrialResult::pending; });
 }
 
-TrialResults results_of(const Trial& trial, const Clusters& clusters) {
+TrialResults results_of(TrialKind trial, const Clusters& clusters) {
   TrialResults results;
   for (const Topology topology : all_topologies)
     results[static_cast<std::size_t>(topology)] = result_of(trial, clusters, topology);
-  // The ratings compare three answers, and a drill isn't about them.
+  // The ratings compare three answers.
   for (const TrialResult& each : results) {
-    if (!each.is_answered() || trial.is_drill()) return results;
+    if (!each.is_answered()) return results;
   }
   for (const Topology topology : all_topologies) {
     results[static_cast<std::size_t>(topology)].contradicts_rating =

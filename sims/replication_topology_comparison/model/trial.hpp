@@ -15,24 +15,12 @@ enum class TrialKind : std::uint8_t { latency, reads, conflicts, geography };
 inline constexpr std::array all_trials{TrialKind::latency, TrialKind::reads, TrialKind::conflicts,
                                        TrialKind::geography};
 
-/// A crash drill is the latency test with a slow network. The reader's crashes act on its write.
-enum class Drill : std::uint8_t {
-  none,
-  held,      // only the copies that the acknowledgment needed have arrived
-  lost,      // a failover has discarded the write
-  continued  // it has outlived nodes 1 and 2, and a second write has followed
-};
+/// Whether its result is how long one write took.
+constexpr bool is_timed(TrialKind kind) {
+  return kind == TrialKind::latency || kind == TrialKind::geography;
+}
 
-struct Trial {
-  TrialKind kind = TrialKind::latency;
-  Drill drill = Drill::none;
-  bool is_crash_due = false;  // nodes 1 and 2 crash as soon as the write is acknowledged
-
-  bool is_drill() const { return drill != Drill::none; }
-  bool is_timed() const { return kind == TrialKind::latency || kind == TrialKind::geography; }
-};
-
-void send_requests(const Trial& trial, Clusters& clusters);
+void send_requests(TrialKind trial, Clusters& clusters);
 
 /// What one database did in a trial, so far.
 struct TrialResult {
@@ -41,9 +29,7 @@ struct TrialResult {
     no_leader,
     too_few_nodes,  // for a quorum, or for the copies that a leader waits for
     answered,
-    lost,      // a failover discarded an acknowledged write
-    stranded,  // one can't spread until a crashed node restarts
-    ordered,   // the deposits didn't conflict
+    ordered,  // the deposits didn't conflict
     overwritten,
     merged,
     two_versions
@@ -62,7 +48,7 @@ struct TrialResult {
 /// Indexed by Topology.
 using TrialResults = std::array<TrialResult, 3>;
 
-TrialResults results_of(const Trial& trial, const Clusters& clusters);
+TrialResults results_of(TrialKind trial, const Clusters& clusters);
 bool are_decided(const TrialResults& results);
 
 }  // namespace microsims

@@ -33,10 +33,9 @@ enum class Situation {
   anti_entropy_running,
   write_finished,
   leaders_overlapped,
-  // A test, or a goal's crash drill
+  // A test
   trial_running,
   trial_finished,
-  drill,
 };
 
 bool is_node_toggle(const Mark* command) {
@@ -95,10 +94,6 @@ Situation situation_with_nodes_down(const Comparison& model) {
 Situation situation_of_trial(const Comparison& model) {
   const Clusters& clusters = model.clusters();
   if (clusters.is_failover_pending()) return Situation::failing_over;
-  if (model.drill() != Drill::none) {
-    return clusters.has_live_leader(Topology::single_leader) ? Situation::drill
-                                                             : Situation::failover_lacks_majority;
-  }
   if (are_decided(model.results())) return Situation::trial_finished;
   return clusters.failover() ? Situation::failed_over : Situation::trial_running;
 }
@@ -109,8 +104,7 @@ Situation situation_in(const Comparison& model) {
   if (model.trial()) return situation_of_trial(model);
   if (model.full()) return Situation::run_full;
   const Mark* command = model.record().last_command();
-  const bool is_fresh = !command || is_listed(command->id, "goal-compare,leave-goal");
-  if (is_fresh && model.write_count() == 0 && model.is_healthy()) return Situation::opening;
+  if (!command && model.write_count() == 0 && model.is_healthy()) return Situation::opening;
   if (model.rejection()) return Situation::deposit_rejected;
   if (model.topology() == Topology::single_leader && clusters.is_failover_pending())
     return Situation::failing_over;
@@ -219,7 +213,7 @@ std::string news_of_blocked(const Comparison& model) {
 
 // What the first contradicted rating assumes. Only geography's sentences are short enough for two.
 std::string conditions_of_ratings(const Comparison& model) {
-  const TrialKind kind = model.trial()->kind;
+  const TrialKind kind = *model.trial();
   const auto [single, multi, leaderless] = model.results();
   const auto& [of_single, of_multi, of_leaderless] =
       texts::rating_conditions[static_cast<int>(kind)];
@@ -237,7 +231,7 @@ std::string conditions_of_ratings(const Comparison& model) {
 // Why a run agrees with all three ratings.
 Text confirmation_of_ratings(const Comparison& model) {
   const Rules& rules = model.clusters().rules();
-  const TrialKind kind = model.trial()->kind;
+  const TrialKind kind = *model.trial();
   if (kind == TrialKind::reads)
     return rules.do_quorums_overlap() ? texts::found_own_writes : texts::found_no_overlap;
   if (model.clusters().world().site == World::Site::tokyo) return texts::found_tokyo;
@@ -250,7 +244,6 @@ std::string with_values(Text sentence, const Comparison& model) {
                          {"description", texts::descriptions[static_cast<int>(model.topology())]},
                          {"node", clusters.single().leader() + 1},
                          {"w", model.rules().w},
-                         {"amount", dollars_text(model.rules().amounts[0])},
                          {"mode", replication_label(model.rules())},
                          {"copies", clusters.copies_needed(Topology::single_leader)},
                          {"count", clusters.leaderless().targets().size()}});
@@ -262,23 +255,10 @@ std::string news_of_trial(const Comparison& model) {
     return texts::found_no_leaders;
   if (single.is_blocked() || multi.is_blocked() || leaderless.is_blocked())
     return news_of_blocked(model);
-  if (single.has_waited_for_failover && model.trial()->is_timed()) return texts::found_stalled;
+  if (single.has_waited_for_failover && is_timed(*model.trial())) return texts::found_stalled;
   if (single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating)
     return conditions_of_ratings(model);
   return confirmation_of_ratings(model);
-}
-
-std::string news_of_drill(const Comparison& model) {
-  if (!model.clusters().has_had_crash()) {
-    if (model.is_awaiting_ack()) return with_values(texts::drill_starting, model);
-    const bool is_alone = model.rules().replication == Replication::asynchronous;
-    return with_values(is_alone ? texts::drill_alone : texts::drill_some, model);
-  }
-  if (model.drill() == Drill::lost) return with_values(texts::found_lost, model);
-  if (model.drill() == Drill::held) return with_values(texts::drill_survived, model);
-  const TrialResult single = model.results().front();
-  if (single.ending == TrialResult::pending) return with_values(texts::drill_next_write, model);
-  return single.is_blocked() ? news_of_blocked(model) : with_values(texts::drill_continued, model);
 }
 
 std::string news_of(Situation situation, const Comparison& model) {
@@ -317,8 +297,6 @@ std::string news_of(Situation situation, const Comparison& model) {
       return trial_question(model);
     case Situation::trial_finished:
       return news_of_trial(model);
-    case Situation::drill:
-      return news_of_drill(model);
   }
   return {};
 }
@@ -334,7 +312,7 @@ std::string spoken_results(const Comparison& model) {
 
 // A row's finding refers to its ratings and its setup, so they are spoken while its test runs.
 std::string spoken_setup(const Comparison& model) {
-  const TrialKind kind = model.trial()->kind;
+  const TrialKind kind = *model.trial();
   if (model.record().last_command_id() != trial_button(kind)) return crashes_in_words(model);
   const auto& ratings = texts::scores[static_cast<std::size_t>(kind)].ratings;
   return joined(fill(texts::spoken_ratings,
@@ -364,7 +342,6 @@ std::string spoken_trial(const Comparison& model, const std::string& news) {
   if (model.moving()) return spoken_setup(model);
   if (model.record().last_command_id() == "topology")
     return as_sentence(texts::descriptions[static_cast<std::size_t>(model.topology())]);
-  if (model.trial()->is_drill()) return news;
   return joined(spoken_results(model), joined(spoken_promotion(model.record()), news));
 }
 

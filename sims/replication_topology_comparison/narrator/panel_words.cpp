@@ -78,13 +78,11 @@ Text reason_for_latency(const Clusters& clusters, Topology topology, const Trial
   return is_detour ? texts::why_other_leader_short : texts::why_alone_short;
 }
 
-PanelTexts texts_for_answer(const Trial& trial, const Clusters& clusters, Topology topology,
+PanelTexts texts_for_answer(TrialKind trial, const Clusters& clusters, Topology topology,
                             const TrialResult& result) {
-  if (trial.is_drill() && clusters.has_had_crash())
-    return {{texts::result_survived}, texts::why_survived, Tone::good};
   PanelTexts answer{{texts::result_acknowledged, texts::result_acknowledged_short},
                     reason_for_latency(clusters, topology, result)};
-  if (trial.kind == TrialKind::reads) {
+  if (trial == TrialKind::reads) {
     answer = {{texts::result_busiest, texts::result_busiest_short},
               reason_for_reads(clusters.rules(), topology, result)};
   }
@@ -92,7 +90,7 @@ PanelTexts texts_for_answer(const Trial& trial, const Clusters& clusters, Topolo
   return answer;
 }
 
-PanelTexts texts_for_trial(const Trial& trial, const Clusters& clusters, Topology topology,
+PanelTexts texts_for_trial(TrialKind trial, const Clusters& clusters, Topology topology,
                            const Ledger& ledger, const TrialResult& result) {
   const bool is_multi = topology == Topology::multi_leader;
   const bool is_failing_over =
@@ -100,25 +98,20 @@ PanelTexts texts_for_trial(const Trial& trial, const Clusters& clusters, Topolog
   switch (result.ending) {
     case TrialResult::pending: {
       const Text reason = is_failing_over ? texts::why_failing_over : Text{};
-      if (trial.kind == TrialKind::reads)
+      if (trial == TrialKind::reads)
         return {{texts::result_busiest, texts::result_busiest_short}, reason};
-      return {{trial.is_timed() ? texts::result_waiting : Text{}}, reason};
+      return {{is_timed(trial) ? texts::result_waiting : Text{}}, reason};
     }
     case TrialResult::no_leader:
       return {{texts::result_no_leader},
               is_multi ? texts::why_both_leaders_down_short : texts::why_no_failover_short,
               Tone::bad};
     case TrialResult::too_few_nodes: {
-      const bool has_mode = topology != Topology::leaderless && trial.kind != TrialKind::reads;
+      const bool has_mode = topology != Topology::leaderless && trial != TrialKind::reads;
       return {{texts::result_blocked},
               has_mode ? texts::why_mode_blocks : texts::why_copies_short,
               Tone::bad};
     }
-    case TrialResult::lost:
-      return {shortfall(ledger), texts::why_lost, Tone::bad};
-    case TrialResult::stranded:
-      return {shortfall(ledger), is_multi ? texts::why_no_leader_has_it : texts::why_no_node_has_it,
-              Tone::bad};
     case TrialResult::ordered:
       return {{texts::result_kept, texts::no_loss}, texts::why_ordered_short, Tone::good};
     case TrialResult::overwritten:
@@ -144,12 +137,12 @@ std::string duration_text(Time time) {
 PanelWords panel_words(const ReplicationTopologyComparison& model, Topology topology) {
   const Clusters& clusters = model.clusters();
   const Ledger ledger{clusters, topology};
-  const std::optional<Trial>& trial = model.trial();
+  const std::optional<TrialKind>& trial = model.trial();
   const TrialResult result =
       trial ? model.results()[static_cast<std::size_t>(topology)] : TrialResult{};
   const PanelTexts chosen = trial ? texts_for_trial(*trial, clusters, topology, ledger, result)
                                   : texts_for_deposits(clusters, topology, ledger);
-  const bool is_reading = trial && trial->kind == TrialKind::reads;
+  const bool is_reading = trial == TrialKind::reads;
   const auto filled = [&](Text text) {
     return fill(text,
                 {{"value", is_reading ? number_text(result.busiest) : duration_text(result.wait)},

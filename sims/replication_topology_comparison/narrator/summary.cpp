@@ -47,7 +47,7 @@ SummaryTable scorecard_table() {
 }  // namespace
 
 std::string trial_question(const ReplicationTopologyComparison& model) {
-  return fill(texts::trial_tasks[static_cast<int>(model.trial()->kind)],
+  return fill(texts::trial_tasks[static_cast<int>(*model.trial())],
               {{"ann", texts::ann},
                {"ben", texts::ben},
                {"first", dollars_text(model.rules().amounts[0])},
@@ -64,7 +64,7 @@ std::string crashes_in_words(const ReplicationTopologyComparison& model) {
 
 SceneSummary scene_summary(const ReplicationTopologyComparison& model) {
   SceneSummary summary{.table = scorecard_table()};
-  if (model.trial() && !model.trial()->is_drill()) summary.items.push_back(trial_question(model));
+  if (model.trial()) summary.items.push_back(trial_question(model));
   const std::string crashes = crashes_in_words(model);
   if (!crashes.empty()) summary.items.push_back(crashes);
   for (const Topology topology : all_topologies)

@@ -13,7 +13,6 @@ struct PanelPlan {
   float neck = 0;      // how far apart the wires to the lower peers run; 0 for straight wires
   cast::Size title;
   cast::Stretch foot;  // the room for a result, in ems
-  enum class Client { under_title, beside_title, hidden } client = Client::under_title;
 };
 
 /// The third of `all` that belongs to a topology.
@@ -30,7 +29,6 @@ void draw_panel(cast::Board& board, const ReplicationTopologyComparison& model, 
 
 /// Each of these draws at the bottom of `area`, and removes that part from it.
 void draw_scorecard(cast::Board& board, const ReplicationTopologyComparison& model, Box& area);
-void draw_column_headings(cast::Board& board, Box& area);
 void draw_trial_switch(cast::Board& board, const ReplicationTopologyComparison& model, Box& area);
 
 }  // namespace microsims::topology_scene

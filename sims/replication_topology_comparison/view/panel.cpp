@@ -25,18 +25,10 @@ class Panel : Diagram {
 
   void draw(float pulse) {
     draw_ground(board_, box_, 0.9f * em_);
-    const Flush flush = has_client_aside_ ? Flush::start : Flush::center;
     const Box title =
-        board_.text(inside(inner_, Side::above, 0.45f, flush), title_of(topology_), {plan_.title});
+        board_.text(inside(inner_, Side::above, 0.45f), title_of(topology_), {plan_.title});
     draw_highlight(title);
-    const float ceiling =
-        title.bottom() + (plan_.client == PanelPlan::Client::under_title ? 2.1f : -0.6f) * em_;
-    seat_nodes(ceiling, foot().y - board_.stretch({0, 0.3f}) * em_);
-    if (is_miniature_) {
-      for (const NodeId node : World::all) draw_node(node);
-      draw_result();
-      return;
-    }
+    seat_nodes(title.bottom() + 2.1f * em_, foot().y - board_.stretch({0, 0.3f}) * em_);
     Box client = draw_clients(title);
     for (const NodeId node : World::all) {
       if (!trial_ && !style_.shows_whose && model_.is_usual_receiver(topology_, node))
@@ -62,7 +54,7 @@ class Panel : Diagram {
   }
 
  private:
-  bool is_testing(TrialKind kind) const { return trial_ && trial_->kind == kind; }
+  bool is_testing(TrialKind kind) const { return trial_ == kind; }
 
   // The room for a result. It is always kept, so that no node moves when one appears.
   Box foot() const {
@@ -102,7 +94,7 @@ class Panel : Diagram {
     const bool is_short = span < 3.6f * radius_;
     const float side = is_short ? inner : (outer + inner) / 2;
     const auto at = [&](float x, float y) { return Point{box_.center().x + x, top + y * span}; };
-    if (has_regions_ || is_miniature_ || topology_ == Topology::multi_leader) {
+    if (has_regions_ || topology_ == Topology::multi_leader) {
       seats_ = {at(-side, 0), at(-outer, plan_.shoulder), at(side, 0), at(0, 1),
                 at(outer, plan_.shoulder)};
     } else if (topology_ == Topology::leaderless) {
@@ -126,8 +118,7 @@ class Panel : Diagram {
     const float neck = is_fan ? plan_.neck : std::max(plan_.neck, 0.24f);
     if (is_low && is_tree) {
       const float aside = std::max(1.3f * radius_, 0.75f * std::abs(across));
-      const float above_root = (has_client_aside_ ? 1.5f : 0.7f) * radius_;
-      route.add({middle + std::copysign(aside, across), seats_[0].y - above_root});
+      route.add({middle + std::copysign(aside, across), seats_[0].y - 0.7f * radius_});
     } else if (is_low && neck > 0) {
       route.add({middle + neck * across + 0.14f * offset, seats_[0].y + 0.3f * radius_});
     }
@@ -168,9 +159,7 @@ class Panel : Diagram {
       name = fill(texts::read_count, {{"count", Clusters::reads}});
       quorum = fill(texts::badge_r, {{"r", rules.allows_stale_reads ? 1 : rules.r}});
     }
-    const Anchor at =
-        has_client_aside_ ? inside(inner_, Side::above, 0.45f, Flush::end) : below(title, 0.15f);
-    const Box client = draw_client(board_, at, name);
+    const Box client = draw_client(board_, below(title, 0.15f), name);
     Box outlet = client;
     // The leaderless wires start at their label, so that it covers none of them.
     if (topology_ == Topology::leaderless)
@@ -258,10 +247,7 @@ class Panel : Diagram {
   void draw_node(NodeId node) const {
     Server server = server_for(node);
     server.glows = offer_crash(node);
-    if (model_.is_doomed(node) && is_highlighted_)
-      board_.disc(seats_[node] + Point{0, 0.1f * radius_}, 1.24f * radius_,
-                  {0, board_.hue(Color::bad).fill, 0.16f * em_});
-    if (trial_ && trial_->kind != TrialKind::conflicts && !trial_->is_drill()) server.value.clear();
+    if (trial_ && !is_testing(TrialKind::conflicts)) server.value.clear();
     draw_server(board_, server);
   }
 
@@ -269,8 +255,7 @@ class Panel : Diagram {
   void draw_node_badge(NodeId node) const {
     if (const int reads = clusters_.reads_served(topology_, node)) draw_read_count(node, reads);
     // A test's result doesn't depend on who has the write by now.
-    const bool is_test = trial_ && !trial_->is_drill();
-    if (is_test || style_.shows_whose || !ledger_.has_tick(node)) return;
+    if (trial_ || style_.shows_whose || !ledger_.has_tick(node)) return;
     draw_badge(board_, Icon::check, seats_[node] + Point{outer_side(node), -1} * (0.76f * radius_),
                std::max(0.45f * em_, 0.33f * radius_), Color::write);
   }
@@ -343,7 +328,7 @@ class Panel : Diagram {
     const TrialResult& result = results[static_cast<std::size_t>(topology_)];
     float share = std::min(1.f, static_cast<float>(result.busiest) / Clusters::reads);
     Color color = Color::read;
-    if (trial_->is_timed()) {
+    if (is_timed(*trial_)) {
       Time longest = has_regions_ ? usual_remote_write : usual_local_write;
       for (const TrialResult& each : results) longest = std::max(longest, each.wait);
       share = static_cast<float>(result.wait) / static_cast<float>(longest);
@@ -374,13 +359,12 @@ class Panel : Diagram {
       const Box line = cut_top(rest, 1.2f * em_);
       const Box strip = cut_top(rest, (has_bar || tone != Tone::plain ? 0.65f : 0.1f) * em_);
       if (tone != Tone::plain) {
-        draw_tag(board_, inside(line, Side::above, is_miniature_ ? -0.2f : 0.1f),
+        draw_tag(board_, inside(line, Side::above, 0.1f),
                  board_.fitting({headline.in_full, headline.in_short}, line.width - 0.9f * em_),
                  tone_color(tone), box_.width - 1.2f * em_);
       } else {
         draw_words(line, {headline.in_full, headline.in_short}, {});
-        if (has_bar && !is_miniature_)
-          draw_bar(Box::around(strip.center(), strip.width, 0.45f * em_));
+        if (has_bar) draw_bar(Box::around(strip.center(), strip.width, 0.45f * em_));
       }
     }
     // Outside a trial, the reason would only repeat the balances.
@@ -388,14 +372,12 @@ class Panel : Diagram {
     draw_words(rest, {reason}, {.color = board_.theme().text_soft, .is_bold = false});
   }
 
-  const std::optional<Trial>& trial_ = model_.trial();
+  const std::optional<TrialKind>& trial_ = model_.trial();
   bool is_highlighted_ = topology_ == model_.topology() && !board_.has_layout(Layout::race);
   bool has_regions_ = is_testing(TrialKind::geography);
   const PanelPlan& plan_;
   Box box_;
   Box inner_ = box_.middle(box_.width, plan_.margin);
-  bool has_client_aside_ = plan_.client == PanelPlan::Client::beside_title;
-  bool is_miniature_ = plan_.client == PanelPlan::Client::hidden;
   Point outlets_[2];  // where each client's wires start
 };
 

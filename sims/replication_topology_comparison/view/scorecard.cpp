@@ -71,29 +71,21 @@ void draw_segments(Board& board, const Control& control, const Box& strip) {
 void draw_scorecard(Board& board, const ReplicationTopologyComparison& model, Box& area) {
   const float pitch = board.stretch(board.pick(Stretch{45, 58}, Stretch{34, 41}));
   Box rest = cut_bottom(area, pitch * static_cast<float>(all_trials.size()));
-  const std::optional<Trial>& trial = model.trial();
   for (const TrialKind kind : all_trials) {
     Box row = cut_top(rest, pitch);
     cut_top(row, board.stretch({2, 4}));
-    draw_score_row(board, kind, row, trial && !trial->is_drill() && trial->kind == kind);
+    draw_score_row(board, kind, row, model.trial() == kind);
   }
-}
-
-void draw_column_headings(Board& board, Box& area) {
-  draw_in_columns(
-      board, cut_bottom(area, 1.3f * board.em()),
-      {texts::topology_single_leader, texts::topology_multi_leader, texts::topology_leaderless},
-      {.color = board.theme().text_soft});
 }
 
 // The strip is always there, so that no node moves when a test starts.
 void draw_trial_switch(Board& board, const ReplicationTopologyComparison& model, Box& area) {
   const Box strip = cut_bottom(area, board.stretch(board.pick(Stretch{34, 48}, Stretch{30, 38})));
-  if (const std::optional<Trial>& trial = model.trial()) {
-    draw_segments(board, *model.controls().find(texts::switch_of(trial->kind).id), strip);
+  if (const std::optional<TrialKind>& trial = model.trial()) {
+    draw_segments(board, *model.controls().find(texts::switch_of(*trial).id), strip);
   } else if (model.rules().replication != Replication::asynchronous &&
              board.offers({"replication", {}})) {
-    // The mode outlasts the test or the goal in which it was chosen.
+    // The mode outlasts the test in which it was chosen.
     draw_segments(board, *model.controls().find("replication"), strip);
   } else if (board.offers({trial_button(TrialKind::latency), {}})) {
     draw_text(board, strip.center(), texts::choose_row, Color::read, {.is_bold = false});

@@ -89,19 +89,17 @@ class AuditedFigure : public play::Figure {
       has_had_fault_ = true;
     }
     if (is_listed(id, "drop,delay,duplicate")) has_had_fault_ = true;
-    const bool starts_afresh = id.starts_with("goal-") || (id == "leave-goal" && was_in_drill_);
     // A tap on the mode that is already chosen changes nothing.
     const std::string mode{session().find("replication")->chosen()};
     const bool is_new_mode = std::exchange(mode_, mode) != mode;
     const bool is_setting = is_new_mode || is_listed(id, "conflicts,w,write-to-all");
     const auto& model = play::model_of<ReplicationTopologyComparison>(session());
-    was_in_drill_ = model.drill() != Drill::none;
     if (is_in_trial()) {
       down_.clear();
       for (const NodeId node : World::all) {
         if (!model.is_up(node)) down_.push_back(static_cast<int>(node) + 1);
       }
-    } else if (starts_afresh || is_setting || is_listed(id, "reset,clear-run")) {
+    } else if (is_setting || is_listed(id, "reset,clear-run")) {
       deposited_ = {};
       down_.clear();
       has_had_fault_ = false;
@@ -243,7 +241,6 @@ class AuditedFigure : public play::Figure {
   std::vector<int> down_;
   std::string mode_{session().find("replication")->chosen()};
   bool has_had_fault_ = false;
-  bool was_in_drill_ = false;
 };
 
 }  // namespace

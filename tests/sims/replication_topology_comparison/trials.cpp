@@ -249,7 +249,7 @@ TEST_CASE("All 1,024 runs of the scorecard match a tally, in the state, the metr
       ReplicationTopologyComparison sim{1};
       run_trial(sim, given, crash_at);
       REQUIRE_FALSE(sim.moving());
-      const bool is_timed = sim.trial()->is_timed();
+      const bool is_timed = microsims::is_timed(given.row);
       const Tally writes[] = {tally_single_write(given), tally_multi_write(given),
                               tally_quorum_write(given)};
       std::string state = play::state(sim);
@@ -330,7 +330,7 @@ TEST_CASE("Where a run contradicts a rating, the status line says when the ratin
     INFO(moves);
     figure.use(moves);
     figure.settle();
-    CHECK(comparison_in(figure).trial()->kind == row);
+    CHECK(comparison_in(figure).trial() == row);
     CHECK(marks_in(figure) == marks);
     CHECK_THAT(figure.said(), play::HasSentence(sentence));
   }
@@ -448,8 +448,7 @@ TEST_CASE("Every amount follows the deposits that a URL sets",
   };
   for (const auto& [moves, label] : {std::pair{"simulate-write", "$35 deposited"},
                                      {"test-conflicts", "$35 of $495 lost"},
-                                     {"goal-lose,node-1=false", "$35 lost"},
-                                     {"goal-survive,replication=majority,crash-two", "$70 kept"}}) {
+                                     {"conflicts=merge", "Both kept: $495"}}) {
     figure.use(moves);
     figure.settle();
     CHECK(figure.shows(label));

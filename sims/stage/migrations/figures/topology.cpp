@@ -1,5 +1,7 @@
 // What has changed in Replication Topology Comparison since its links were stored. See table.cpp.
 
+#include <utility>
+
 #include "stage/migrations/figures/figures.hpp"
 #include "stage/migrations/rules.hpp"
 
@@ -35,6 +37,51 @@ void migrate_scorecard(StoredLink& link) {
   forget(link, "leader-waits,on-conflict");
   link.replace_move("dare", "goal-lose");
 }
+
+// Turns the buttons that started and left goals into the ordinary moves that they amounted to.
+class TopologyGoalMoves {
+ public:
+  explicit TopologyGoalMoves(const StoredLink& link)
+      : replication_(link, "replication", "asynchronous"),
+        write_to_all_(link, "write-to-all", "false"),
+        is_fresh_(!link.has("node-*=false,cable-cut=true") &&
+                  (!link.has("test") || link.has("test=none"))) {}
+
+  std::string rewrite(const Move& move) {
+    replication_.follow(move);
+    write_to_all_.follow(move);
+    is_fresh_ = is_fresh_ && move.is("topology,goal-compare");
+    if (move.is("crash-two")) return "node-1=false,node-2=false";
+    if (!move.is("goal-*,leave-goal")) return move.command;
+    const bool was_in_crash_goal =
+        std::exchange(is_in_crash_goal_, move.is("goal-lose,goal-survive"));
+    if (is_in_crash_goal_) return held_write(move);
+    if (was_in_crash_goal) return "test=none,hold-copies=false";
+    return move.is("goal-compare") && !is_fresh_ ? fresh_start() : "";
+  }
+
+ private:
+  // The second and third goals sent Single-Leader a write, and held its copies.
+  std::string held_write(const Move& move) const {
+    const bool chose_async =
+        move.is("goal-lose") && is_listed(replication_.text(), "majority,synchronous");
+    return phrase({"test=none,topology=single-leader,",
+                   chose_async ? "replication=asynchronous," : "",
+                   "hold-copies=true,simulate-write,", move.command});
+  }
+
+  // The first goal began with new databases, as a change of any setting does.
+  std::string fresh_start() const {
+    return is_listed(write_to_all_.text(), "true,1")
+               ? "test=none,write-to-all=false,write-to-all=true"
+               : "test=none,write-to-all=true,write-to-all=false";
+  }
+
+  Tracked replication_;
+  Tracked write_to_all_;
+  bool is_fresh_;  // whether nothing has happened to the databases yet
+  bool is_in_crash_goal_ = false;
+};
 
 }  // namespace
 
@@ -84,7 +131,13 @@ void migrate_topology_goals(StoredLink& link) {
 
 // Starting a goal was a move.
 void migrate_topology_tasks(StoredLink& link) {
-  link.retire("goal-*,leave-goal");
+  // New databases draw other leaderless quorums, which only a fault can tell apart.
+  const bool has_other_quorums =
+      has_move_after(link, "goal-compare", "drop,delay,duplicate,node-*");
+  if (has_other_quorums || link.has_move("goal-lose,goal-survive")) link.mark_as_differing();
+  TopologyGoalMoves goal_moves{link};
+  link.rewrite_moves([&goal_moves](const Move& move) { return goal_moves.rewrite(move); });
+  link.retire("goal-lose,goal-survive");
 }
 
 }  // namespace microsims::migration
