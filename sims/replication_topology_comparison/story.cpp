@@ -19,7 +19,15 @@ constexpr int outlive_crashes = 2;
 
 bool was_reset(const Attempt& attempt) {
   return attempt.count("replication,conflicts,w,r,write-to-all,hold-copies,regions") > 0 ||
-         attempt.count("deposit,second-deposit,test*,goal-*") > 0;
+         attempt.count("deposit,second-deposit,test*") > 0;
+}
+
+// The page's author chooses both deposits.
+std::string with_amounts(Text sentence, const ReplicationTopologyComparison& banks) {
+  const auto [first, second] = banks.rules().amounts;
+  return fill(sentence, {{"first", dollars_text(first)},
+                         {"second", dollars_text(second)},
+                         {"total", dollars_text(first + second)}});
 }
 
 // What to say instead of judging a step that is about one bank, if anything.
@@ -48,21 +56,38 @@ Status write_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
   return tasks::won(topology == Topology::multi_leader ? texts::write_multi : texts::write_result);
 }
 
+// The first half of `crash`.
+Status try_to_lose_deposit(const Clusters& clusters) {
+  const auto& bank = clusters.single();
+  if (bank.writes().front().copies(clusters.now()) >= Clusters::majority)
+    return tasks::lost(texts::crash_safe);
+  if (receipt_of(clusters, Topology::single_leader, 0).has_survived_failover)
+    return tasks::miss(texts::crash_survived, {{"node", bank.leader() + 1}});
+  return bank.live() < World::nodes ? tasks::miss(texts::crash_replica) : Status{};
+}
+
+// The second half.
+Status try_to_keep_deposit(const Clusters& clusters) {
+  const NodeId leader = clusters.single().leader() + 1;
+  if (clusters.single().writes().size() == 1) return tasks::note(texts::crash_first_lost);
+  const Receipt receipt = receipt_of(clusters, Topology::single_leader, 0);
+  if (receipt.is_gone) return tasks::lost(texts::crash_lost_again, {{"node", leader}});
+  if (receipt.has_survived_failover) return tasks::won(texts::crash_result, {{"node", leader}});
+  return tasks::note(texts::crash_second_deposit);
+}
+
 Status crash_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (const auto status = off_track(attempt, banks, Topology::single_leader)) return *status;
   const Clusters& clusters = banks.clusters();
-  const auto& bank = clusters.single();
-  const NodeId leader = bank.leader() + 1;
-  if (bank.writes().front().lost) return tasks::won(texts::crash_result, {{"node", leader}});
-  if (!bank.up(bank.leader()) && !clusters.is_failover_pending())
-    return tasks::lost(texts::crash_nobody);
-  std::size_t copies = 0;
-  for (const NodeId node : World::all) copies += bank.up(node) && !bank.log(node).empty();
-  if (copies == bank.live()) return tasks::lost(texts::crash_safe);
+  const bool has_lost_one = attempt.count("lost") > 0;
+  const bool has_extra_deposit =
+      has_lost_one ? clusters.single().writes().size() > 2
+                   : attempt.count("ann-to-*") > 0 || clusters.single().writes().size() > 1;
+  if (has_extra_deposit) return tasks::lost(texts::crash_extra_deposit);
   if (clusters.is_failover_pending()) return tasks::note(texts::crash_failing_over);
-  if (clusters.failover()) return tasks::miss(texts::crash_survived, {{"node", leader}});
-  if (copies > 1) return tasks::miss(texts::crash_delivered);
-  return bank.live() < World::nodes ? tasks::miss(texts::crash_replica) : Status{};
+  if (!clusters.has_live_leader(Topology::single_leader)) return tasks::lost(texts::crash_nobody);
+  if (const auto miss = rejected(attempt, "not-leader", texts::write_replica)) return *miss;
+  return has_lost_one ? try_to_keep_deposit(clusters) : try_to_lose_deposit(clusters);
 }
 
 // How long the first deposit took, which shows what a second leader is for.
@@ -121,7 +146,8 @@ Status last_write_wins_goal(const Attempt& attempt, const ReplicationTopologyCom
   if (banks.moving()) return tasks::note(texts::race_running);
   const bool has_broken_promise = banks.ledger(Topology::leaderless).acknowledged_losses() > 0;
   if (!banks.has_finished_race() || !has_broken_promise) return {};
-  return tasks::won(texts::last_write_wins_result);
+  return tasks::won(texts::last_write_wins_result,
+                    {{"first", dollars_text(banks.rules().amounts[0])}});
 }
 
 Status crdt_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
@@ -131,10 +157,25 @@ Status crdt_goal(const Attempt& attempt, const ReplicationTopologyComparison& ba
   const std::optional<MergeRule> rule =
       banks.clusters().deposits(Topology::multi_leader).back().merge;
   if (!rule) return {};
-  if (rule == MergeRule::larger) return tasks::note(texts::crdt_larger);
-  if (rule == MergeRule::sum) return tasks::note(texts::crdt_sum);
+  // Node 1 has Ann's two deposits, and node 3 her first and Ben's.
+  const auto [anns, bens] = banks.rules().amounts;
+  if (rule == MergeRule::larger) {
+    return tasks::note(texts::crdt_larger, {{"balance", dollars_text(anns + std::max(anns, bens))},
+                                            {"name", name_of_client(anns > bens ? 1 : 0)},
+                                            {"amount", dollars_text(std::min(anns, bens))}});
+  }
+  if (rule == MergeRule::sum) {
+    return tasks::note(texts::crdt_sum, {{"one", dollars_text(2 * anns)},
+                                         {"other", dollars_text(anns + bens)},
+                                         {"sum", dollars_text(3 * anns + bens)},
+                                         {"amount", dollars_text(anns)}});
+  }
   const bool has_tried_all = attempt.count("merge-larger") > 0 && attempt.count("merge-sum") > 0;
-  return has_tried_all ? tasks::won(texts::crdt_result) : tasks::note(texts::crdt_try_others);
+  const auto say = has_tried_all ? tasks::won : tasks::note;
+  return say(has_tried_all ? texts::crdt_result : texts::crdt_try_others,
+             {{"one", dollars_text(2 * anns)},
+              {"other", dollars_text(bens)},
+              {"sum", dollars_text(2 * anns + bens)}});
 }
 
 Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
@@ -228,12 +269,14 @@ const tasks::Story& replication_topology_comparison_story() {
                  .solution = "ann-to-1 ..."},
                 {.texts = texts::tasks::crash(),
                  .settings = "hold-copies=true",
-                 .start = "ann-to-1 ...",
-                 .controls = "deliver-*,node-*",
-                 .shows = show(Layout::bank),
+                 .start = "ann-to-1 ... deliver-4 ...",
+                 .controls = "deliver-*,node-*,ann-to-*",
+                 .shows = show(Layout::bank, Part::recovery),
                  .hides_hand = true,
                  .goal = goal<crash_goal>,
-                 .solution = "+500 node-1=false ..."},
+                 .solution = "+500 node-1=false ... +1500 node-4=false ... +2500 ann-to-2 ... +900 "
+                             "deliver-3 ... +900 node-1=true ... +900 node-2=false ...",
+                 .depth = 5},
                 {.texts = texts::tasks::conflict(),
                  .settings = "topology=multi-leader&conflicts=ask&hold-copies=true&regions=true",
                  .controls = "ann-to-*,ben-to-*,deliver-*",
@@ -294,7 +337,12 @@ const tasks::Story& replication_topology_comparison_story() {
                    .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .drawn_controls = "topology,w"};
+      .fill =
+          [](Text sentence, const ReplicationTopologyComparison& banks) {
+            return with_amounts(sentence, banks);
+          },
+      .authors_example = "deposit,second-deposit",
+      .drawn_controls = "topology,w,conflicts"};
   return story;
 }
 

@@ -19,6 +19,9 @@ constexpr Named policies[] = {
     {"last-write-wins", policy_last_write_wins}, {"merge", policy_merge}, {"ask", policy_ask}};
 constexpr Text descriptions[] = {idle_single, idle_multi, idle_leaderless};
 constexpr Text flows[] = {flow_single, flow_multi, flow_leaderless};
+constexpr Text design_notes[] = {design_single, design_multi, design_leaderless};
+constexpr Text policy_notes[] = {design_last_write_wins, design_merge, design_ask};
+constexpr Named leader_habits[] = {{"alone", switch_alone}, {"wait", switch_wait}};
 constexpr Named read_guarantees[] = {{"own-writes", switch_own}, {"stale", switch_stale}};
 constexpr Named cities[] = {{"tokyo", tokyo}, {"new-york", new_york}};
 /// These two follow the order of Clusters::Rejection, without `none`.
@@ -60,10 +63,11 @@ constexpr Text rating_reasons[][3] = {
 /// Indexed by TrialKind.
 constexpr Text trial_tasks[] = {testing_latency, testing_reads, testing_conflicts,
                                 testing_geography};
+constexpr Text measurements[] = {measured_times, measured_reads, measured_losses, measured_times};
 /// What each rating assumes, for a run that contradicts it. Indexed by TrialKind, and then by Topology.
 constexpr Text rating_conditions[][3] = {
     {assumes_nearest_leader, assumes_leaders_wait, assumes_slower_quorum},
-    {assumes_leader_reads, assumes_shared_reads, assumes_shared_reads},
+    {assumes_leader_reads, assumes_shared_reads, assumes_spare_nodes},
     {{}, assumes_two_writers, assumes_merge},
     {assumes_far_leader, assumes_local_nodes, assumes_local_nodes}};
 
@@ -72,7 +76,7 @@ struct RowSwitch {
   const char* test;
   const char* id;
 };
-inline constexpr RowSwitch row_switches[] = {{"latency", "replication"},
+inline constexpr RowSwitch row_switches[] = {{"latency", "two-leaders"},
                                              {"reads", "reads-see"},
                                              {"conflicts", "conflicts"},
                                              {"geography", "ben-in"}};

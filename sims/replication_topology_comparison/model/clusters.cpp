@@ -72,7 +72,8 @@ Clusters::Clusters(const World& world, const Rules& rules, const Seeds& seeds, N
               .policy = rules.policy,
               .acks = replicas_awaited(rules),
               .redirect_after = milliseconds(redirect_ms),
-              .clients = 2},
+              .clients = 2,
+              .waits_for_leaders = rules.leaders_wait},
              Generator{seeds[1]}),
       leaderless_(
           {.clients = 2,
@@ -363,6 +364,7 @@ void Clusters::set_up(NodeId node, bool up) {
   for (const Topology topology : all_topologies) {
     up ? of(topology).restart(node) : crash(of(topology), node);
   }
+  if (up) rejoin(node);
   close_idle_links();
 }
 

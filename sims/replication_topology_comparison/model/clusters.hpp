@@ -47,9 +47,11 @@ struct Rules {
   bool write_to_all = false;        // whether a leaderless write goes to all nodes instead of W
   bool holds_copies = false;        // whether nodes update each other only on request
   bool allows_stale_reads = false;  // only in the read test
+  bool leaders_wait = false;        // for each other, and only in the latency test
   std::array<std::int64_t, 2> amounts{100,
                                       200};  // Ann's and Ben's. A lone client deposits the first.
 
+  bool operator==(const Rules&) const = default;
   bool do_quorums_overlap() const { return w + r > World::nodes; }
 };
 
@@ -254,6 +256,7 @@ class Clusters {
   void set_links(Topology topology, bool are_open);
   void resume_replication(Topology topology);
   void close_idle_links();
+  void rejoin(NodeId node);
   void deposit(Topology topology, Deposit deposit, std::vector<NodeId> targets = {});
   void write_to_peers(Deposit deposit, const distributed::VersionVector& read,
                       std::vector<NodeId> targets);

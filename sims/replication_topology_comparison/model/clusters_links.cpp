@@ -90,6 +90,17 @@ void Clusters::deliver(Topology topology, NodeId node) {
   resume_replication(topology);
 }
 
+// A node that comes back with a write that a failover has discarded must not look as if it had saved it.
+// So it follows the new leader at once, even while other copies are held.
+void Clusters::rejoin(NodeId node) {
+  const auto is_discarded = [this](const auto& entry) {
+    return single_.writes()[entry.write - 1].lost;
+  };
+  if (std::any_of(single_.log(node).begin(), single_.log(node).end(), is_discarded) &&
+      copy_waits_at(Topology::single_leader, node))
+    deliver(Topology::single_leader, node);
+}
+
 void Clusters::sync(Topology topology) {
   set_links(topology, true);
   resume_replication(topology);

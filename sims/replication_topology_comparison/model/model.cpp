@@ -260,7 +260,7 @@ bool ReplicationTopologyComparison::is_hidden(const Message& message) const {
   if (!is_timed(*trial_)) return kind != Kind::data && kind != Kind::anti_entropy;
   if (kind != Kind::ack || message.to % Clusters::lanes_each == 0)
     return kind == Kind::anti_entropy;
-  return rules_.replication == Replication::asynchronous;
+  return rules_.replication == Replication::asynchronous && !protocol_.rules().leaders_wait;
 }
 
 std::vector<Lane> ReplicationTopologyComparison::lanes() const {
@@ -358,6 +358,7 @@ void ReplicationTopologyComparison::record_new_events(Milliseconds at) {
   }
   logged_.undecided = undecided;
   log_failover(at);
+  note_measurement();
 }
 
 }  // namespace microsims

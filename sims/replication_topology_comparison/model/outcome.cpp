@@ -25,6 +25,11 @@ std::optional<TopologyOutcome> conflict_outcome(const Clusters& clusters, Topolo
   return std::nullopt;
 }
 
+std::string choice_between(const Ledger& ledger, const std::vector<std::uint32_t>& versions) {
+  return fill(texts::either_balance, {{"first", dollars_text(ledger.balance_after(versions[0]))},
+                                      {"second", dollars_text(ledger.balance_after(versions[1]))}});
+}
+
 }  // namespace
 
 std::string dollars_text(std::int64_t dollars) {
@@ -39,6 +44,8 @@ std::string write_text(const Clusters& clusters, Topology topology, std::size_t 
 
 std::string balances_text(const Clusters& clusters, Topology topology) {
   const Ledger ledger{clusters, topology};
+  if (const auto versions = clusters.undecided(topology); !versions.empty())
+    return choice_between(ledger, versions);
   std::vector<std::int64_t> balances;
   for (const NodeId node : World::all) {
     if (!clusters.up(node)) continue;
@@ -66,8 +73,9 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
   const WriteRecord& write = clusters.of(topology).writes()[number - 1];
   const std::int64_t amount = clusters.deposits(topology)[number - 1].amount;
   const bool is_leaderless = topology == Topology::leaderless;
+  const bool is_single = topology == Topology::single_leader;
   // Until a failover, a write that only a crashed leader has could come back.
-  const bool is_pending = topology == Topology::single_leader && clusters.is_failover_pending();
+  const bool is_pending = is_single && !clusters.has_live_leader(topology);
   const Ledger ledger{clusters, topology};
   const bool is_lost = ledger.fate(number) == DepositFate::lost;
   const bool is_stranded =
@@ -82,12 +90,15 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
                   .is_acknowledged = write.acknowledged_at <= clusters.now(),
                   .is_gone = !is_pending && (is_lost || is_stranded),
                   .has_won = conflict && conflict->winner == number};
+  receipt.has_survived_failover =
+      is_single && !is_pending && write.confirmed && ledger.fate(number) == DepositFate::kept &&
+      clusters.receivers(topology, number).front() != clusters.single().leader();
   receipt.standing = Receipt::uncertain;
   receipt.fate = is_leaderless ? texts::ticket_too_few : texts::ticket_waiting;
   receipt.remark = texts::says_waiting;
   if (receipt.is_acknowledged) {
     receipt.latency = write.latency();
-    if (clusters.undecided(topology).empty()) receipt.standing = Receipt::safe;
+    if (clusters.undecided(topology).empty() && !is_pending) receipt.standing = Receipt::safe;
     receipt.fate = texts::ticket_acknowledged;
     receipt.remark = receipt.is_gone ? texts::says_lost : texts::says_saved;
   }
@@ -125,17 +136,20 @@ DepositVerdict verdict_of(const Clusters& clusters, Topology topology) {
   if (missing > 0 &&
       (receipt_of(clusters, topology, 0).is_gone || receipt_of(clusters, topology, 1).is_gone))
     return {TopologyOutcome::lost, fill(texts::fate_lost, {{"amount", dollars_text(missing)}})};
+  if (topology == Topology::single_leader && !clusters.has_live_leader(topology) &&
+      !clusters.is_failover_pending())
+    return {TopologyOutcome::unanswered, texts::result_no_leader};
+  if (receipt_of(clusters, topology, 0).has_survived_failover)
+    return {TopologyOutcome::replicated, texts::fate_survived};
   const TopologyOutcome outcome = outcome_of(clusters, topology);
   if (outcome == TopologyOutcome::counted_twice) {
     const std::int64_t amount = clusters.deposits(topology).back().amount;
     return {outcome, fill(texts::counted_twice, {{"amount", dollars_text(amount)}})};
   }
   if (const auto versions = clusters.undecided(topology); !versions.empty()) {
-    const std::int64_t first = ledger.balance_after(versions[0]);
-    const std::int64_t second = ledger.balance_after(versions[1]);
-    const Text question = first == second ? texts::fate_conflict : texts::either_balance;
+    const bool are_equal = ledger.balance_after(versions[0]) == ledger.balance_after(versions[1]);
     return {outcome,
-            fill(question, {{"first", dollars_text(first)}, {"second", dollars_text(second)}})};
+            are_equal ? std::string{texts::fate_conflict} : choice_between(ledger, versions)};
   }
   if (outcome != TopologyOutcome::merged || clusters.moving(topology)) return {};
   return {outcome, texts::no_loss};

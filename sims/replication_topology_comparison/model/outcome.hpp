@@ -38,12 +38,14 @@ struct Receipt {
   std::size_t acks = 0;    // from leaderless nodes
   bool is_in_hand = true;  // the client has more nodes to take it to
   bool is_acknowledged = false, is_gone = false, has_won = false;
-  Text fate{}, remark{};  // what has become of it, and what the client says about that
+  bool has_survived_failover = false;  // its leader acknowledged it, and a new one has it
+  Text fate{}, remark{};               // what has become of it, and what the client says about that
 };
 Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t client);
 /// What a node had to do with losing or keeping Ann's deposit, if anything.
 Text part_in_deposit(const Clusters& clusters, Topology topology, NodeId node);
-/// Whether the two clients' money is lost, in conflict or merged. Otherwise its kind is `none`.
+/// Whether the two clients' money is lost, in conflict, merged, safe after a failover or without a leader.
+/// Otherwise its kind is `none`.
 DepositVerdict verdict_of(const Clusters& clusters, Topology topology);
 
 TopologyOutcome outcome_of(const Clusters& clusters, Topology topology);
@@ -52,7 +54,7 @@ TopologyOutcome outcome_of(const Clusters& clusters, Topology topology);
 std::string dollars_text(std::int64_t dollars);
 /// Names a write for use in a sentence: "the $100 deposit".
 std::string write_text(const Clusters& clusters, Topology topology, std::size_t write);
-/// The range of the live nodes' balances: "$100 to $300".
+/// The range of the live nodes' balances, such as "$100 to $300", or the two that are in conflict.
 std::string balances_text(const Clusters& clusters, Topology topology);
 /// How many live nodes have the database's latest write.
 int live_copies(const Clusters& clusters, Topology topology);

@@ -42,6 +42,8 @@ TrialResult result_of(TrialKind trial, const Clusters& clusters, Topology topolo
     return result;
   }
   result.ending = ending_of_writes(trial, clusters, topology);
+  if (result.ending == TrialResult::overwritten)
+    result.lost_dollars = Ledger{clusters, topology}.total(DepositFate::lost);
   if (!is_timed(trial)) return result;
   const std::vector<WriteRecord>& writes = clusters.of(topology).writes();
   result.wait = clusters.now() - writes.back().sent_at;

@@ -27,7 +27,7 @@ struct TrialResult {
   enum Ending : std::uint8_t {
     pending,
     no_leader,
-    too_few_nodes,  // for a quorum, or for the copies that a leader waits for
+    too_few_nodes,  // for a quorum, or for the nodes that a leader waits for
     answered,
     ordered,  // the deposits didn't conflict
     overwritten,
@@ -37,6 +37,7 @@ struct TrialResult {
   Time latency = 0;  // of the first timed write, once it is acknowledged
   Time wait = 0;     // the same, or how long a pending write has taken so far
   int busiest = 0;   // how many reads the busiest node has served
+  std::int64_t lost_dollars = 0;
   bool has_waited_for_failover = false;
   bool contradicts_rating = false;
 

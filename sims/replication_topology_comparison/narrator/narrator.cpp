@@ -235,7 +235,9 @@ Text confirmation_of_ratings(const Comparison& model) {
   if (kind == TrialKind::reads)
     return rules.do_quorums_overlap() ? texts::found_own_writes : texts::found_no_overlap;
   if (model.clusters().world().site == World::Site::tokyo) return texts::found_tokyo;
-  return model.clusters().has_undecided() ? texts::decide : texts::found_as_rated;
+  if (rules.leaders_wait) return texts::found_leaders_wait;
+  if (!model.clusters().has_undecided()) return texts::found_as_rated;
+  return 2 * rules.w > World::nodes ? texts::found_exposed : texts::decide;
 }
 
 std::string with_values(Text sentence, const Comparison& model) {

@@ -73,6 +73,8 @@ Text reason_for_latency(const Clusters& clusters, Topology topology, const Trial
     return is_far ? texts::why_far_quorum_short : texts::why_near_quorum_short;
   }
   if (clusters.copies_needed(topology) > 1) return texts::why_copies;
+  if (topology == Topology::multi_leader && clusters.rules().leaders_wait)
+    return texts::why_both_leaders;
   if (has_ocean) return is_far ? texts::why_far_leader_short : texts::why_near_leader_short;
   const bool is_detour = topology == Topology::multi_leader && !clusters.up(0);
   return is_detour ? texts::why_other_leader_short : texts::why_alone_short;
@@ -107,6 +109,8 @@ PanelTexts texts_for_trial(TrialKind trial, const Clusters& clusters, Topology t
               is_multi ? texts::why_both_leaders_down_short : texts::why_no_failover_short,
               Tone::bad};
     case TrialResult::too_few_nodes: {
+      if (is_multi && clusters.rules().leaders_wait)
+        return {{texts::result_blocked}, texts::why_needs_both_leaders, Tone::bad};
       const bool has_mode = topology != Topology::leaderless && trial != TrialKind::reads;
       return {{texts::result_blocked},
               has_mode ? texts::why_mode_blocks : texts::why_copies_short,
@@ -132,6 +136,22 @@ std::string duration_text(Time time) {
   const Time whole_ms = time / distributed::simulation::milliseconds(1);
   const auto ms = static_cast<double>(whole_ms);
   return ms < 1000 ? ms_text(ms) : seconds_text(ms / 1000);
+}
+
+std::string measurement_text(const ReplicationTopologyComparison& model, TrialKind kind) {
+  const std::optional<TrialResults> results = model.measurement(kind);
+  if (!results) return {};
+  const auto value_of = [kind](const TrialResult& result) -> std::string {
+    if (result.is_blocked()) return "–";
+    if (is_timed(kind)) return duration_text(result.latency);
+    return kind == TrialKind::reads ? number_text(result.busiest)
+                                    : dollars_text(result.lost_dollars);
+  };
+  const auto& [single, multi, leaderless] = *results;
+  return fill(texts::measurements[static_cast<std::size_t>(kind)],
+              {{"single", value_of(single)},
+               {"multi", value_of(multi)},
+               {"leaderless", value_of(leaderless)}});
 }
 
 PanelWords panel_words(const ReplicationTopologyComparison& model, Topology topology) {

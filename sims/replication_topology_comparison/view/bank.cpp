@@ -41,8 +41,10 @@ struct BankPlan {
   NodesPlan nodes[4];    // indexed by Shape
   float west_x, east_x;  // of the two regions' leaders
   Box region_gap;        // between the two regions' grounds
-  Seats choices;         // of the topology chips
-  bool tickets_cover_choices;
+  // These replace the regions' usual places, to leave room for the choices of a design.
+  NodesPlan cable_nodes;
+  Box cable_gap;
+  float cable_stamp_gap;
   Side root_side;  // where the chip or label of a tree's root goes
   Size title;
   float reason_width, reads_pitch;
@@ -74,8 +76,9 @@ constexpr BankPlan wide_bank{
     .west_x = 322,
     .east_x = 632,
     .region_gap = {405, 76, 70, 466},
-    .choices = {.first = {288, 42}, .step = {212, 0}},
-    .tickets_cover_choices = false,
+    .cable_nodes = {.radius = 50, .row_y = 378, .pitch = 164, .leader_y = 186, .wires_y = 100},
+    .cable_gap = {405, 84, 70, 368},
+    .cable_stamp_gap = 5.4f,
     .root_side = Side::right,
     .title = Size::subhead,
     .reason_width = 130,
@@ -112,8 +115,14 @@ constexpr BankPlan narrow_bank{.alone = {.ground = {2, 102, 386, 298},
                                .west_x = 93,
                                .east_x = 284,
                                .region_gap = {140, 144, 42, 258},
-                               .choices = {.first = {195, 24}, .step = {0, 42}},
-                               .tickets_cover_choices = true,
+                               .cable_nodes = {.radius = 27,
+                                               .row_y = 300,
+                                               .pitch = 118,
+                                               .leader_y = 188,
+                                               .wires_y = 150,
+                                               .stamp = Flush::end},
+                               .cable_gap = {140, 142, 42, 200},
+                               .cable_stamp_gap = 0.6f,
                                .root_side = Side::left,
                                .title = Size::label,
                                .reason_width = 72,
@@ -138,7 +147,7 @@ class Bank : Diagram {
   }
 
   void draw() const {
-    if (board_.shows(Part::cities) || board_.shows(Part::cable)) {
+    if (board_.shows(Part::cities) || has_cable_) {
       draw_regions();
     } else {
       draw_ground(board_, client_.ground, 1.3f * em_);
@@ -186,6 +195,12 @@ class Bank : Diagram {
     const Mirror side = side_of(client);
     const Point start = side(client_.deposit), seat = seats_[node];
     const Point riser = side(Point{client_.riser, start.y});
+    // A replica that has taken over gets its deposits along the wires under the first leader.
+    if (shape_ == Shape::tree && node > 0) {
+      const float y = seats_[0].y + 1.24f * radius_ + 0.3f * em_;
+      const Point rim = seat + Point{riser.x < seat.x ? -0.8f : 0.8f, -0.68f} * radius_;
+      return {start, riser, {riser.x, y}, {rim.x, y}, rim};
+    }
     const bool is_own_side =
         shape_ == Shape::regions && World::is_in_region_b(node) == (client == 1);
     if (is_own_side || shape_ == Shape::tree) {
@@ -222,7 +237,8 @@ class Bank : Diagram {
   }
 
   Point held_copy_at(NodeId from, NodeId to) const override {
-    if (shape_ == Shape::tree && to > 0) return seats_[to] - Point{0, radius_ + 2.2f * em_};
+    if (shape_ == Shape::tree)
+      return seats_[to] + Point{0, (to > 0 ? -1 : 1) * (radius_ + 2.2f * em_)};
     return node_route(from, to).at(leads(to) ? 0.47f : 0.52f);
   }
 
@@ -241,11 +257,18 @@ class Bank : Diagram {
   }
 
   void draw_regions() const {
-    Box ground = client_.ground;
-    cut_top(ground, plan_.region_gap.y - ground.y);
-    const Box west = cut_left(ground, plan_.region_gap.x - ground.x);
+    const Box& gap = has_cable_ ? plan_.cable_gap : plan_.region_gap;
+    Box ground{client_.ground.x, gap.y, client_.ground.width, gap.height};
+    const Box sea = Box::around(gap.center(), gap.width + 2 * em_, gap.height - 0.6f * em_);
+    board_.box(moved(sea, {0, 0.2f * em_}), 0, {water_color()});
+    for (int wave = 0; wave < 4; ++wave) {
+      const float aside = (wave % 2 == 0 ? -0.18f : 0.18f) * gap.width;
+      draw_wave(column(4, gap.center(), gap.height / 5.5f)[wave] +
+                Point{aside, -0.1f * gap.height});
+    }
+    const Box west = cut_left(ground, gap.x - ground.x);
     draw_ground(board_, west, 1.3f * em_);
-    cut_left(ground, plan_.region_gap.width);
+    cut_left(ground, gap.width);
     draw_ground(board_, ground, 1.3f * em_);
     if (board_.shows(Part::cities)) {
       // A rejection's label and the verdict go where these names are.
@@ -263,33 +286,31 @@ class Bank : Diagram {
     is_cut ? draw_link(board_, {.route = cable, .is_cut = true})
            : board_.line(cable, sheath, wire_width(board_));
     for (const Point plug : cable.points()) board_.disc(plug, 0.5f * em_, {sheath});
-    draw_text(board_, above(box_around(cable.at(0.5f)), 0.7f), texts::cable,
-              is_cut ? Color::bad : Color::idle);
+    board_.text(above(box_around(cable.at(0.5f)), 0.7f), texts::cable);
   }
 
-  // The topology's name, or the chips that choose it.
+  // The topology's name, or what takes its place.
   void draw_heading() const {
-    const Command keep{"topology", Value{id_of(topology_)}};
-    if (board_.allows(keep)) {
-      draw_topology_chips(keep);
-    } else if (client_.has_title) {
-      board_.text(inside(floor_, Side::above, 0.2f, is_alone_ ? Flush::start : Flush::center),
-                  title_of(topology_), {plan_.title});
-    }
+    if (has_cable_) return draw_design(board_, model_);
+    if (has_recovery_) return draw_live_count();
+    if (!client_.has_title) return;
+    board_.text(inside(floor_, Side::above, 0.2f, is_alone_ ? Flush::start : Flush::center),
+                title_of(topology_), {plan_.title});
   }
 
-  void draw_topology_chips(const Command& keep) const {
-    if (plan_.tickets_cover_choices && !database_.writes().empty()) {
-      // Any choice clears an attack away.
-      draw_chip(board_, inside(board_.bounds(), Side::below, 0.3f, Flush::start),
-                {texts::redesign, {keep}});
-      return;
-    }
-    for (const Topology topology : all_topologies) {
-      const Box chip = draw_chip(board_, plan_.choices[static_cast<int>(topology)],
-                                 {title_of(topology), {{"topology", Value{id_of(topology)}}}});
-      if (topology == topology_) draw_check_on(chip);
-    }
+  void draw_live_count() const {
+    const std::size_t live = database_.live();
+    const Box count =
+        draw_text(board_, inside(floor_, Side::above, -0.1f, Flush::start),
+                  fill(texts::live_count, {{"count", live}}),
+                  live < Clusters::majority ? Color::bad : Color::idle, {plan_.title});
+    draw_note(board_, below(count, 0, Flush::start), texts::failover_needs, Align::left);
+  }
+
+  // Whether the client has a deposit to take somewhere.
+  bool holds_deposit(std::size_t client) const {
+    const Receipt& receipt = receipts_[client];
+    return receipt.is_in_hand || (has_recovery_ && receipt.is_gone && receipt.write == 1);
   }
 
   void draw_check_on(const Box& chip) const {
@@ -299,22 +320,25 @@ class Bank : Diagram {
   void draw_node(NodeId node) const {
     Server server = server_for(node);
     const auto can_carry = [&](std::size_t client) {
-      return receipts_[client].is_in_hand && board_.allows({carry_id(client, node), {}});
+      return holds_deposit(client) && board_.allows({carry_id(client, node), {}});
     };
-    // Undo brings a node back, so there is no Restart chip.
-    if (shape_ == Shape::tree && clusters_.up(node))
-      server.chips.all.push_back(crash_chip({node_id(node), false}, true, server.name));
+    const bool is_up = clusters_.up(node);
     // Once the deposit has been picked up, the nodes themselves are its targets.
-    if (is_alone_ && can_carry(0) && board_.canvas().input().gestures.picked.empty()) {
+    const bool offers_delivery = is_alone_ && can_carry(0) &&
+                                 (!has_recovery_ || (is_up && leads(node))) &&
+                                 board_.canvas().input().gestures.picked.empty();
+    if (offers_delivery) {
       const std::string label = fill(texts::carry, {{"name", texts::ann}, {"node", node + 1}});
       server.chips.all.push_back({texts::deliver, {{carry_id(0, node), {}}, label}, Color::write});
+    } else if (shape_ == Shape::tree && (is_up || has_recovery_)) {
+      server.chips.all.push_back(crash_chip({node_id(node), !is_up}, is_up, server.name));
     }
     if (shape_ == Shape::tree && node == 0) server.chips.side = plan_.root_side;
     if (!is_alone_ && (can_carry(0) || can_carry(1))) {
       server.chips.is_owner_tappable = false;
       touch::explain(board_.canvas(), board_.to_canvas(bounds_of(node)), texts::pick_a_deposit);
     }
-    draw_server(board_, server);
+    draw_token(node, server);
   }
 
   // Why a node turned a deposit down, or what it had to do with losing or keeping one.
@@ -331,6 +355,8 @@ class Bank : Diagram {
                  fill(texts::rejections[static_cast<int>(rejection->why) - 1],
                       {{"name", name_of_client(World::is_in_region_b(node) ? 0 : 1)}}),
                  Color::bad, is_alone_ ? width : 0);
+    } else if (has_recovery_) {
+      draw_part_in_failover(node);
     } else if (shape_ == Shape::tree ||
                (shape_ == Shape::regions && node == 0 && receipts_[0].is_gone)) {
       const Text part = part_in_deposit(clusters_, topology_, node);
@@ -338,8 +364,20 @@ class Bank : Diagram {
       if (clusters_.up(node)) {
         draw_label(board_, above(token, 1.7f), part, Color::bad);
       } else {
-        draw_label(board_, aside, part, is_alone_ ? Color::down : Color::bad, width);
+        draw_label(board_, aside, part, is_alone_ ? Color::down : Color::bad,
+                   is_alone_ ? width : 8 * em_);
       }
+    }
+  }
+
+  // What a crashed node has on its disk, or what a new leader lacks.
+  void draw_part_in_failover(NodeId node) const {
+    const Box token = bounds_of(node);
+    if (!clusters_.up(node) && ledger_.balance(node) > 0) {
+      draw_tag(board_, below(token, -board_.pick(0.9f, 0.95f)), dollars_text(ledger_.balance(node)),
+               Color::write);
+    } else if (clusters_.up(node) && leads(node) && receipts_[0].is_gone) {
+      draw_label(board_, above(token, 1.7f), texts::took_over_without, Color::bad);
     }
   }
 
@@ -378,16 +416,23 @@ class Bank : Diagram {
     }
   }
 
+  bool is_cut_off(std::size_t client) const {
+    const std::optional<RejectedDeposit> rejection = model_.rejection();
+    return rejection && rejection->why == Clusters::Rejection::cut_off &&
+           clusters_.is_across_cut(Clusters::leaders[client], rejection->node);
+  }
+
   void draw_customer(std::size_t client) const {
     const Receipt& receipt = receipts_[client];
     const Mirror side = side_of(client);
-    const Box body = draw_person(board_, {.who = client == 0 ? Who::ann : Who::ben,
-                                          .feet = side(client_.feet),
-                                          .height = client_.height,
-                                          .mood = moods[receipt.standing],
-                                          .faces_left = client == 1,
-                                          .is_bust = client_.is_bust})
-                         .bounds;
+    const Box body =
+        draw_person(board_, {.who = client == 0 ? Who::ann : Who::ben,
+                             .feet = side(client_.feet),
+                             .height = client_.height,
+                             .mood = is_cut_off(client) ? Mood::wronged : moods[receipt.standing],
+                             .faces_left = client == 1,
+                             .is_bust = client_.is_bust})
+            .bounds;
     const Anchor words = beside(body, side(client_.words), 1.2f);
     if (is_alone_) {
       const Point edge = outward(client_.words).scaled({body.width / 2, body.height / 2 + 6});
@@ -460,17 +505,19 @@ class Bank : Diagram {
     if (is_alone_) return below(deposit_box(0), client_.stamp_gap);
     if (board_.shows(Part::merges))
       return Point{floor_.center().x, (nodes_.leader_y + nodes_.row_y) / 2};
-    const bool is_mutual = verdict.kind == TopologyOutcome::conflict && shape_ == Shape::regions &&
-                           !board_.shows(Part::cable);
+    const bool is_mutual =
+        verdict.kind == TopologyOutcome::conflict && shape_ == Shape::regions && !has_cable_;
     if (is_mutual) return inside(board_.bounds(), Side::below, 0.2f, Flush::center);
-    return inside(board_.bounds(), Side::below, client_.stamp_gap, nodes_.stamp);
+    return inside(board_.bounds(), Side::below,
+                  has_cable_ ? plan_.cable_stamp_gap : client_.stamp_gap, nodes_.stamp);
   }
 
   void draw_verdict() const {
     const DepositVerdict verdict = verdict_of(clusters_, topology_);
     if (verdict.kind == TopologyOutcome::none) return;
-    draw_stamp(board_, place_of(verdict), verdict.headline,
-               verdict.kind == TopologyOutcome::merged ? Color::good : Color::bad);
+    const bool is_good =
+        verdict.kind == TopologyOutcome::merged || verdict.kind == TopologyOutcome::replicated;
+    draw_stamp(board_, place_of(verdict), verdict.headline, is_good ? Color::good : Color::bad);
   }
 
   Box deposit_box(std::size_t client) const {
@@ -482,9 +529,9 @@ class Bank : Diagram {
     const Receipt& receipt = receipts_[client];
     const Point at = deposit_box(client).center();
     const std::string label = deposit_text(receipt.amount);
-    if (receipt.is_gone) {
+    if (receipt.is_gone && !(has_recovery_ && holds_deposit(client))) {
       draw_dropped_envelope(board_, at, label);
-    } else if (receipt.is_in_hand) {
+    } else if (holds_deposit(client)) {
       const auto draw = [&](const touch::Move&) {
         draw_flying_envelope(board_, at, label, color_of(client));
       };
@@ -498,7 +545,9 @@ class Bank : Diagram {
   Shape shape_ = shape_for(board_, model_);
   bool is_alone_ = shape_ == Shape::tree || shape_ == Shape::peers;
   const ClientPlan& client_ = is_alone_ ? plan_.alone : plan_.shared;
-  const NodesPlan& nodes_ = plan_.nodes[static_cast<int>(shape_)];
+  bool has_cable_ = board_.shows(Part::cable);
+  bool has_recovery_ = board_.shows(Part::recovery) && shape_ == Shape::tree;
+  const NodesPlan& nodes_ = has_cable_ ? plan_.cable_nodes : plan_.nodes[static_cast<int>(shape_)];
   Box floor_ = client_.ground.inset_by(0.6f * em_);
   float under_row_ = nodes_.row_y + 2.12f * nodes_.radius;  // where the wires between peers run
   Receipt receipts_[2] = {receipt_of(clusters_, topology_, 0), receipt_of(clusters_, topology_, 1)};

@@ -1,5 +1,7 @@
 #include "replication_topology_comparison/view/diagram.hpp"
 
+#include <utility>
+
 #include "stage/model/words.hpp"
 
 namespace microsims::topology_scene {
@@ -46,15 +48,51 @@ Server Diagram::server_for(NodeId node) const {
   if (role == Role::leader) server.color = Color::lead;
   if (role == Role::peer) server.color = Color::peer;
   server.group = id_of(topology_);
-  // A node with two versions has no one balance.
-  if (!clusters_.siblings(topology_, node).empty()) {
-    server.value = texts::unknown_balance;
-  } else if (style_.shows_whose || !database_.writes().empty()) {
+  if (style_.shows_whose || !database_.writes().empty()) {
     server.value = dollars_text(ledger_.balance(node));
     if (!style_.is_large && ledger_.has_unanswered(node))
-      server.value += texts::unknown_balance.view();
+      server.value += texts::unacknowledged_mark.view();
   }
   return server;
+}
+
+void Diagram::draw_token(NodeId node, Server server) const {
+  const std::vector<std::uint32_t> versions = clusters_.siblings(topology_, node);
+  if (versions.empty() || !model_.is_up(node) || radius_ < 1.5f * em_) {
+    draw_server(board_, server);
+    return;
+  }
+  // The group keeps the token's identity, so that its crown doesn't land again.
+  const std::string number = std::exchange(server.number, "");
+  server.group += number;
+  server.value.clear();
+  draw_server(board_, server);
+  const bool has_number = radius_ >= 2.4f * em_;
+  const float pitch = 1.25f * em_;
+  Point at = server.at - Point{0, (has_number ? 0.15f : 0.5f) * pitch};
+  if (has_number) {
+    const Pen::Scope face = board_.piece(bounds_of(node), server.color);
+    board_.text(at - Point{0, pitch}, number, {.color = board_.hue(server.color).ink});
+  }
+  for (const std::uint32_t version : versions) {
+    const std::string balance = dollars_text(ledger_.balance_after(version));
+    const Color color = client_colors[clusters_.deposits(topology_)[version - 1].client];
+    const Box slip = Box::around(at, board_.measure(balance).x + 0.35f * em_, pitch);
+    const Pen::Scope piece = board_.piece(slip, color);
+    board_.box(slip, 0.3f * em_, {board_.hue(color).fill, white, 1.2f});
+    board_.text(at, balance, {.color = board_.hue(color).ink});
+    at.y += pitch;
+  }
+}
+
+ImU32 Diagram::water_color() const {
+  return mixed(board_.theme().board, board_.hue(Color::read).fill, 0.22f);
+}
+
+void Diagram::draw_wave(Point at) const {
+  const Pen::Scope placed = board_.place(at, em_ / 20);
+  board_.path("M-9 0Q-4.5 -6 0 0Q4.5 6 9 0",
+              {0, mixed(water_color(), board_.hue(Color::read).fill, 0.5f), 2});
 }
 
 void Diagram::draw_arrow(const Route& route, Color color, bool is_usable, bool is_past) const {
@@ -130,7 +168,8 @@ std::optional<Flight> Diagram::flight_of(const Message& message) const {
   if (kind == DatabaseMessageKind::anti_entropy)
     return Flight{node_route(from, to), "", style_.is_large ? Color::peer : Color::down};
   if (kind == DatabaseMessageKind::ack) {
-    if (leads(from) && leads(to) && !style_.is_large && !model_.trial())
+    if (leads(from) && leads(to) && !style_.is_large &&
+        (!model_.trial() || clusters_.rules().leaders_wait))
       return Flight{node_route(from, to), "", Color::good};
     // A replica's acknowledgment matters only to a leader that waits for it.
     if (clusters_.copies_needed(topology_) == 1) return {};

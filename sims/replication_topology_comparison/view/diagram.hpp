@@ -41,6 +41,10 @@ class Diagram {
   Box bounds_of(NodeId node) const;
   cast::Server server_for(NodeId node) const;
 
+  /// Draws the server, with both balances if the node holds two versions and has room for them.
+  void draw_token(NodeId node, cast::Server server) const;
+  ImU32 water_color() const;
+  void draw_wave(Point at) const;
   void draw_arrow(const Route& route, Color color, bool is_usable, bool is_past = false) const;
   void draw_write_wires() const;
   /// Without `shows_flow`, they stay gray after they have carried a copy.

@@ -10,10 +10,11 @@ namespace {
 using namespace cast;
 
 constexpr PanelPlan wide_figure{.gap = 14,
-                                .margin = 16,
+                                .margin = 14,
                                 .radius = 35,
                                 .radii = 6.2f,
                                 .least_radius = 30,
+                                .coast = 0.25f,
                                 .title = Size::subhead,
                                 .foot = {3.1f, 3.6f}};
 constexpr PanelPlan narrow_figure{.gap = 4,

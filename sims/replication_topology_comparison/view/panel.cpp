@@ -31,15 +31,19 @@ class Panel : Diagram {
     seat_nodes(title.bottom() + 2.1f * em_, foot().y - board_.stretch({0, 0.3f}) * em_);
     Box client = draw_clients(title);
     for (const NodeId node : World::all) {
-      if (!trial_ && !style_.shows_whose && model_.is_usual_receiver(topology_, node))
-        draw_arrow(client_route(0, node), Color::idle, clusters_.up(node));
+      // A leaderless write could as well go to the other nodes, which get dotted wires.
+      const bool is_usual = model_.is_usual_receiver(topology_, node);
+      if (!trial_ && !style_.shows_whose && (is_usual || topology_ == Topology::leaderless))
+        draw_arrow(client_route(0, node), Color::idle, is_usual && clusters_.up(node));
     }
     pulse > 0 ? draw_pulse(pulse) : draw_wires();
     // Messages between peers cross other nodes, so they pass behind them.
     if (topology_ == Topology::leaderless) draw_messages();
     for (const NodeId node : World::all) draw_node(node);
     for (const NodeId node : World::all) draw_node_badge(node);
+    if (has_regions_) draw_ocean_name();
     if (style_.shows_whose) {
+      draw_collision();
       client = draw_client_deposit(0);
       draw_client_deposit(1);
     }
@@ -95,8 +99,10 @@ class Panel : Diagram {
     const float side = is_short ? inner : (outer + inner) / 2;
     const auto at = [&](float x, float y) { return Point{box_.center().x + x, top + y * span}; };
     if (has_regions_ || topology_ == Topology::multi_leader) {
-      seats_ = {at(-side, 0), at(-outer, plan_.shoulder), at(side, 0), at(0, 1),
-                at(outer, plan_.shoulder)};
+      // The ocean's name goes under node 2.
+      const float west = has_regions_ ? 0.68f : plan_.shoulder;
+      seats_ = {at(has_regions_ ? -outer : -side, 0), at(-outer, west), at(side, 0),
+                at(has_regions_ ? plan_.coast * outer : 0, 1), at(outer, plan_.shoulder)};
     } else if (topology_ == Topology::leaderless) {
       const bool is_flat = is_short && outer > 3 * radius_;
       const Point low = is_flat ? Point{2.6f * radius_, 0.95f} : Point{inner, 0.6f};
@@ -139,8 +145,42 @@ class Panel : Diagram {
     const std::string label = board_.fitting(
         {phrase({name_of_client(client), " ", deposit_text(amount)}), dollars_text(amount)},
         0.47f * box_.width - 1.1f * em_);
-    return draw_flying_envelope(board_, outlets_[client] - Point{0, 0.8f * em_}, label,
-                                color_of(client));
+    const Point at = outlets_[client] - Point{0, 0.8f * em_};
+    if (receipt_of(clusters_, topology_, client).is_gone)
+      return draw_dropped_envelope(board_, at, label);
+    return draw_flying_envelope(board_, at, label, color_of(client));
+  }
+
+  // A burst where the two writes met: between the leaders, or on the peer that first had both.
+  void draw_collision() const {
+    const Clusters::Conflict* conflict = clusters_.last_conflict(topology_);
+    if (!conflict) return;
+    const Point at = topology_ == Topology::multi_leader
+                         ? between(seats_[0], seats_[2], 0.5f)
+                         : seats_[conflict->found_by] - Point{0, 1.25f * radius_};
+    const float size = 0.58f * radius_ * board_.entrance(phrase({"collision ", id_of(topology_)}));
+    if (size < 1) return;
+    Route burst;
+    bool is_tip = true;
+    for (const Point point : ring(16, at, size)) {
+      burst.add(between(at, point, is_tip ? 1 : 0.55f));
+      is_tip = !is_tip;
+    }
+    const bool is_merged =
+        clusters_.rules().policy == distributed::replication::ConflictPolicy::crdt;
+    board_.polygon(burst, {board_.hue(is_merged ? Color::good : Color::bad).fill,
+                           board_.theme().region, 1.5f});
+  }
+
+  Point ocean_name_at() const {
+    return {box_.x + plan_.margin / 2 + board_.measure(texts::ocean).x / 2 + 0.1f * em_,
+            seats_[3].y + 0.85f * radius_};
+  }
+
+  void draw_ocean_name() const {
+    const Point size = board_.measure(texts::ocean);
+    if (board_.is_free(board_.box_at(ocean_name_at(), size)))
+      board_.text(ocean_name_at(), texts::ocean);
   }
 
   // Returns a lone client's bounds. Two clients are only seated, because they go on top of their wires.
@@ -171,11 +211,14 @@ class Panel : Diagram {
   // Ben's tag stands in for the name of his own city. Returns its bounds.
   Box draw_cities(const Box& title) {
     const Point north{box_.center().x, title.bottom() + 0.6f * em_};
-    const Point strait = between(seats_[1], seats_[3], 0.5f);
-    const Point bend{north.x, between(seats_[0], strait, 0.35f).y};
-    const Route ocean{north, bend, strait, strait + (strait - bend).unit() * (0.7f * radius_)};
-    board_.line(ocean.rounded(2 * em_),
-                mixed(board_.theme().board, board_.hue(Color::read).fill, 0.28f), 0.9f * em_);
+    const Point bend{north.x, seats_[0].y};
+    const Point strait{(seats_[1].x + seats_[3].x) / 2, (seats_[1].y + seats_[3].y) / 2};
+    const Point bay = ocean_name_at();
+    const Route ocean =
+        Route{north, bend, strait, {strait.x - 0.3f * radius_, bay.y}, bay - Point{0.9f * em_, 0}}
+            .rounded(em_);
+    board_.line(ocean, water_color(), 1.35f * em_);
+    for (const float share : {0.14f, 0.42f, 0.6f}) draw_wave(ocean.at(share));
 
     const Box shore = box_around(north + Point{0, 0.5f * em_});
     const bool is_in_tokyo = clusters_.world().site == World::Site::tokyo;
@@ -183,14 +226,14 @@ class Panel : Diagram {
     const Text home = is_in_tokyo ? texts::tokyo : texts::new_york_short;
     const std::string name = fill(texts::ben_in, {{"name", texts::ben}, {"city", home}});
     const Box ben = draw_tag(
-        board_, beside(shore, is_in_tokyo ? Side::right : Side::left, board_.pick(0.5f, 0.2f)),
+        board_, beside(shore, is_in_tokyo ? Side::right : Side::left, board_.pick(0.8f, 0.2f)),
         board_.fitting({name, home}, room), Color::down);
     outlets_[1] = Point{ben.bottom_middle()} + Point{0, 0.2f * em_};
     const Type quiet{.color = board_.theme().text_soft, .is_bold = false};
     const std::string abroad =
         is_in_tokyo ? board_.fitting({texts::new_york, texts::new_york_short, ""}, room, quiet)
                     : board_.fitting({texts::tokyo, ""}, room, quiet);
-    const Anchor far_shore = beside(shore, is_in_tokyo ? Side::left : Side::right, 0.7f);
+    const Anchor far_shore = beside(shore, is_in_tokyo ? Side::left : Side::right, 0.85f);
     if (board_.is_free(board_.box_at(far_shore, board_.measure(abroad, quiet))))
       board_.text(far_shore, abroad, quiet);
     return ben;
@@ -198,10 +241,26 @@ class Panel : Diagram {
 
   void draw_wires() const {
     if (!is_testing(TrialKind::reads)) draw_copy_wires(!style_.shows_whose);
+    if (topology_ == Topology::multi_leader) draw_between_leaders();
     draw_write_wires();
     for (const NodeId node : World::all) {
       if (clusters_.reads_served(topology_, node) > 0)
         draw_arrow(client_route(0, node), Color::read, clusters_.up(node));
+    }
+  }
+
+  // Two writes that meet head-on, or the acknowledgment that one leader has waited for.
+  void draw_between_leaders() const {
+    const bool has_collision = style_.shows_whose && clusters_.last_conflict(topology_);
+    const bool has_waited = clusters_.rules().leaders_wait && database_.writes().back().confirmed;
+    for (const std::size_t client : {0U, 1U}) {
+      const Route route = node_route(Clusters::leaders[client], Clusters::leaders[1 - client]);
+      if (has_collision) {
+        board_.line({route.at(0), route.at(0.5f)}, board_.theme().board, 2.6f * wire_width(board_));
+        draw_wire_segment(board_, {route.at(0), route.at(0.5f)}, color_of(client));
+      } else if (has_waited && client == 1) {
+        draw_arrow({route.at(0.5f), route.at(1)}, Color::good, true);
+      }
     }
   }
 
@@ -248,7 +307,7 @@ class Panel : Diagram {
     Server server = server_for(node);
     server.glows = offer_crash(node);
     if (trial_ && !is_testing(TrialKind::conflicts)) server.value.clear();
-    draw_server(board_, server);
+    draw_token(node, server);
   }
 
   // How many reads the node has served, or a tick if it has the write.
@@ -342,7 +401,7 @@ class Panel : Diagram {
   void draw_balances(Point at) const {
     std::string words = balances_text(clusters_, topology_);
     if (ledger_.is_unanswered() && ledger_.fate(database_.writes().size()) == DepositFate::kept)
-      words += texts::unknown_balance.view();
+      words += texts::unacknowledged_mark.view();
     board_.text(at, board_.fitting({words, ""}, foot().width));
   }
 
@@ -355,7 +414,9 @@ class Panel : Diagram {
     const bool needs_balances =
         has_small_tokens && !has_bar && !is_blocked && !database_.writes().empty();
     if (needs_balances) draw_balances(cut_top(rest, 1.25f * em_).center());
-    if (!headline.in_full.empty()) {
+    // Where nothing is missing, the total would only repeat the balances.
+    const bool is_repetition = needs_balances && tone == Tone::plain;
+    if (!headline.in_full.empty() && !is_repetition) {
       const Box line = cut_top(rest, 1.2f * em_);
       const Box strip = cut_top(rest, (has_bar || tone != Tone::plain ? 0.65f : 0.1f) * em_);
       if (tone != Tone::plain) {
@@ -367,8 +428,6 @@ class Panel : Diagram {
         if (has_bar) draw_bar(Box::around(strip.center(), strip.width, 0.45f * em_));
       }
     }
-    // Outside a trial, the reason would only repeat the balances.
-    if (needs_balances && !trial_) return;
     draw_words(rest, {reason}, {.color = board_.theme().text_soft, .is_bold = false});
   }
 

@@ -1,5 +1,6 @@
 // The scorecard, whose rows are buttons that run their tests, and the switch of the test on screen.
 
+#include "replication_topology_comparison/narrator/panel_words.hpp"
 #include "replication_topology_comparison/view/figure.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -8,30 +9,47 @@ namespace {
 
 using namespace cast;
 
-void draw_in_columns(Board& board, const Box& line, const Text (&words)[3], const Type& type) {
-  for (const Topology topology : all_topologies) {
-    const Box column = third_of(line, topology, board.pick(14.f, 4.f));
-    board.text(inside(column, Side::below, 0), words[static_cast<int>(topology)], type);
+// The longest wording of what the row's test measured that fits between its name and the row's end.
+void draw_measurement(Board& board, const ReplicationTopologyComparison& model, TrialKind kind,
+                      const Box& room) {
+  const std::string values = topology_sim::measurement_text(model, kind);
+  if (values.empty()) return;
+  const Control& condition = model.switch_of(kind);
+  std::string position;
+  for (const Option& option : condition.options) {
+    if (option.id == condition.chosen()) position = option.label;
   }
+  const std::string in_full =
+      fill(texts::measured_under, {{"values", values}, {"condition", position}});
+  const Type type{.align = Align::right, .is_bold = false};
+  board.text(room.right_middle(), board.fitting({in_full, values, ""}, room.width, type), type);
 }
 
-void draw_score_row(Board& board, TrialKind kind, const Box& row, bool is_chosen) {
+// A band with the row's name and what its test measured, above the three ratings.
+void draw_score_row(Board& board, const ReplicationTopologyComparison& model, TrialKind kind,
+                    const Box& row) {
   const texts::Score& score = texts::scores[static_cast<std::size_t>(kind)];
   const Theme& theme = board.theme();
   const float em = board.em();
   const ImU32 accent = board.hue(Color::read).text;
   const touch::Action test = board.action_for({trial_button(kind), {}});
-  const bool is_hovered =
-      touch::tap(board.canvas(), board.model(), board.to_canvas(row), test).is_hovered;
-  Paint paint{0, theme.rail, 1.2f};
-  if (is_hovered) paint = {theme.board, accent, 1.2f};
-  if (is_chosen) paint = {mixed(theme.region, accent, 0.1f), accent, 0.12f * em};
-  board.box(row, 0.5f * em, paint);
+  const bool is_hovered = touch::tap(board.canvas(), model, board.to_canvas(row), test).is_hovered;
+  const bool is_chosen = model.trial() == kind;
+  Box ratings = row;
+  const Box band = cut_top(ratings, std::max(1.05f * em, 0.46f * row.height));
+  const ImU32 tint = mixed(theme.region, accent, 0.13f);
+  board.box(band, 0.4f * em, {is_chosen || is_hovered ? tint : theme.board});
+  if (is_chosen) board.box(row, 0.4f * em, {0, accent, 0.11f * em});
 
-  Box lines = Box::around(row.center(), row.width, board.stretch({2.1f, 2.4f}) * em);
-  const Point start = Point{cut_top(lines, 1.05f * em).left_middle()} + Point{1.5f * em, 0};
-  draw_note(board, start, score.label, Align::left);
-  draw_in_columns(board, lines, score.ratings, {});
+  const Point start = Point{band.left_middle()} + Point{1.5f * em, 0};
+  const Box name = board.text(start, score.label, {.color = accent, .align = Align::left});
+  draw_measurement(
+      board, model, kind,
+      {name.right() + em, band.y, band.right() - name.right() - 1.5f * em, band.height});
+  for (const Topology topology : all_topologies) {
+    board.text(third_of(ratings, topology, board.pick(14.f, 4.f)).center(),
+               score.ratings[static_cast<int>(topology)]);
+  }
   if (!board.offers(test.command)) return;
   const Pen::Scope placed = board.place(start, em / 20);
   board.polygon({{-18, -6.5f}, {-6, 0}, {-18, 6.5f}}, {accent});
@@ -69,20 +87,16 @@ void draw_segments(Board& board, const Control& control, const Box& strip) {
 }  // namespace
 
 void draw_scorecard(Board& board, const ReplicationTopologyComparison& model, Box& area) {
-  const float pitch = board.stretch(board.pick(Stretch{45, 58}, Stretch{34, 41}));
+  const float pitch = board.stretch(board.pick(Stretch{45, 62}, Stretch{34, 45}));
   Box rest = cut_bottom(area, pitch * static_cast<float>(all_trials.size()));
-  for (const TrialKind kind : all_trials) {
-    Box row = cut_top(rest, pitch);
-    cut_top(row, board.stretch({2, 4}));
-    draw_score_row(board, kind, row, model.trial() == kind);
-  }
+  for (const TrialKind kind : all_trials) draw_score_row(board, model, kind, cut_top(rest, pitch));
 }
 
 // The strip is always there, so that no node moves when a test starts.
 void draw_trial_switch(Board& board, const ReplicationTopologyComparison& model, Box& area) {
   const Box strip = cut_bottom(area, board.stretch(board.pick(Stretch{34, 48}, Stretch{30, 38})));
   if (const std::optional<TrialKind>& trial = model.trial()) {
-    draw_segments(board, *model.controls().find(texts::switch_of(*trial).id), strip);
+    draw_segments(board, model.switch_of(*trial), strip);
   } else if (model.rules().replication != Replication::asynchronous &&
              board.offers({"replication", {}})) {
     // The mode outlasts the test in which it was chosen.

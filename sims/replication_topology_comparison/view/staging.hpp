@@ -12,9 +12,10 @@ enum class Layout {
 /// These are for `Layout::bank`.
 enum class Part {
   ben,     ///< a second customer
-  cable,   ///< two regions, and the cable between them
+  cable,   ///< two regions, and the cable between them, and the choices that design the bank
   cities,  ///< New York and Tokyo
-  merges   ///< the rules for merging two versions
+  recovery,  ///< Restart chips, a count of the live nodes, and a second deposit once the first is lost
+  merges     ///< the rules for merging two versions
 };
 
 }  // namespace microsims::topology_scene

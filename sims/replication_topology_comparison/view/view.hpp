@@ -10,6 +10,8 @@ namespace texts = replication_topology_comparison_texts;
 
 void draw_comparison(cast::Board& board, const ReplicationTopologyComparison& model);
 void draw_bank(cast::Board& board, const ReplicationTopologyComparison& model);
+/// The bank's topology and conflict resolution, as chips that each have a line of explanation.
+void draw_design(cast::Board& board, const ReplicationTopologyComparison& model);
 void draw_race(cast::Board& board, const ReplicationTopologyComparison& model);
 
 }  // namespace microsims::topology_scene

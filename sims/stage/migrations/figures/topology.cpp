@@ -135,6 +135,11 @@ void migrate_topology_tasks(StoredLink& link) {
   const bool has_other_quorums =
       has_move_after(link, "goal-compare", "drop,delay,duplicate,node-*");
   if (has_other_quorums || link.has_move("goal-lose,goal-survive")) link.mark_as_differing();
+  // The step had another start, and a node that came back kept its discarded writes while copies were held.
+  const bool has_held_restart =
+      link.uses("hold-copies=true") && has_move_after(link, "node-*=false", "node-*=true");
+  if (is_generated(link) && link.has_run() && (link.has("task=crash") || has_held_restart))
+    link.mark_as_differing();
   TopologyGoalMoves goal_moves{link};
   link.rewrite_moves([&goal_moves](const Move& move) { return goal_moves.rewrite(move); });
   link.retire("goal-lose,goal-survive");
