@@ -162,34 +162,28 @@ test('by keyboard alone: a row and its switch each run the test', async ({ page 
   }
 });
 
-test('by keyboard alone: a crash loses the acknowledged write, and a majority survives two', async ({ page }) => {
-  await open(page, '?paused=1');
-  const won = page.locator('.goals[data-state=won]');
-  const pressByKey = async (element: ReturnType<typeof target>) => {
-    await tabTo(page, element);
-    await page.keyboard.press('Enter');
-  };
-  const pressInScene = async (id: string) => {
-    await tabTo(page, page.locator('.targets [tabindex="0"]'));
-    await expect(target(page, id)).toBeVisible();
-    while (!(await target(page, id).evaluate((each) => each.matches(':focus')))) await page.keyboard.press('ArrowRight');
-    await page.keyboard.press('Enter');
-  };
-  await page.evaluate(() => microsim.press('goal-lose'));
-  await advance(page, 30);
-  await pressInScene('node-1');
-  await expect.poll(async () => (await state(page)).panels.leaderless.nodes[0]?.up).toBe(false);
+/** Presses a target of the scene with the keyboard, and lets the run finish. */
+async function pressInScene(page: Page, id: string) {
+  await expect(target(page, id)).toBeVisible();
+  await target(page, id).press('Enter');
+  await settle(page);
   await advance(page, 60);
-  expect(await state(page)).toMatchObject({ failover: { newLeader: 'node-2', lostConfirmed: 1 } });
-  await expect(won).toContainText(texts.goal_lost_alone);
+}
 
-  await page.evaluate(() => microsim.press('goal-survive'));
-  await pressInScene('replication=majority');
-  await expect(target(page, 'replication=majority')).toHaveAccessibleName(sentence(texts.switch_selected));
-  await pressByKey(button(page, texts.crash_two));
-  await advance(page, 60);
+test('by keyboard: one deposit is lost, and the next survives a failover', async ({ page }) => {
+  await open(page, '?task=crash&paused=1');
+  for (const id of ['node-1', 'node-4']) await pressInScene(page, id);
+  expect(await state(page)).toMatchObject({ failover: { newLeader: 'node-2', lostConfirmed: 1 } });
+  for (const id of ['ann-to-2', 'deliver-3', 'node-4', 'node-2']) await pressInScene(page, id);
   expect(await state(page)).toMatchObject({ failover: { newLeader: 'node-3', lostConfirmed: 0 } });
-  await expect(won).toBeVisible();
+  expect(await page.evaluate(() => microsim.story().steps[1])).toMatchObject({ id: 'crash', done: true });
+});
+
+test('one press makes the latency test agree with its ratings', async ({ page }) => {
+  await open(page, '?paused=1');
+  for (const id of ['test-latency', 'two-leaders=wait']) await pressInScene(page, id);
+  expect(Object.values((await state(page)).panels).map(({ measured }) => measured.clientLatencyMs)).toEqual([20, 52, 28]);
+  await expect(target(page, 'two-leaders=wait')).toHaveAccessibleName(sentence(texts.switch_selected));
 });
 
 test.describe('on a phone', () => {

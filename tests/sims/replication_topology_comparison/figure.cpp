@@ -135,11 +135,7 @@ class AuditedFigure : public play::Figure {
   // Tokens are drawn in order. A small one shows only its number.
   void read_token(const Canvas::OccupiedArea& text, SeenPanel& panel) {
     const std::vector<int> numbers = play::whole_numbers_in(text.words);
-    if (numbers.empty()) {
-      panel.has_two_versions = true;
-    } else if (numbers[0] % 100 == 0) {
-      panel.balances.push_back(numbers[0]);
-    }
+    if (numbers.at(0) % 100 == 0) panel.balances.push_back(numbers[0]);
     if (panel.last_token.contains(text.piece.center())) return;
     panel.last_token = text.piece;
     ++panel.tokens;
@@ -161,7 +157,8 @@ class AuditedFigure : public play::Figure {
       panel.has_only_range = true;
       return;
     }
-    // A bare amount is a chip that keeps one of two versions.
+    // A bare amount is one of two versions, on a node or on a chip that keeps it.
+    panel.has_two_versions |= play::HasSentence(texts::either_balance).match(text.words);
     panel.has_two_versions |= text.words == dollars_text(amounts[0]);
     if (is_written_on(text.box, cast::Color::bad)) {
       panel.stated_loss = amounts[0];
@@ -179,7 +176,7 @@ class AuditedFigure : public play::Figure {
       SeenPanel& panel = panels_.at(static_cast<std::size_t>(3 * text.box.center().x / size_.x));
       if (text.piece.width > 0 && std::abs(text.piece.width - text.piece.height) < 0.01f) {
         read_token(text, panel);
-      } else if (text.box.y > size_.y / 3) {
+      } else if (text.box.y > size_.y / 3 || (text.piece.width > 0 && text.words.starts_with('$'))) {
         read_foot(text, panel);
       }
     }
@@ -289,7 +286,7 @@ TEST_CASE("Leaderless gets its three ticks with any two nodes down",
 
 TEST_CASE("Concurrent writes have two clients in two colors in each panel",
           "[replication-topology-comparison][figure]") {
-  AuditedFigure figure;
+  AuditedFigure figure{"?conflicts=merge"};
   std::vector<Box> lone_clients;
   for (const Canvas::OccupiedArea& text : figure.drawn()) {
     if (text.words == texts::client.view()) lone_clients.push_back(text.piece);

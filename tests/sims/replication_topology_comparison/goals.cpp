@@ -97,6 +97,47 @@ TEST_CASE("The first goal is won exactly when each topology has acknowledged a w
   });
 }
 
+TEST_CASE("The second goal is won exactly when one deposit is lost and a failover keeps the next",
+          "[replication-topology-comparison][goals][at-random]") {
+  const auto prepare = [](play::Figure& figure) -> play::GoalPredicate {
+    figure.check = [&figure] { check_named_leader(figure); };
+    // A failover outlasts the pauses between random moves.
+    figure.after_command = [&figure](const Command&) { figure.settle(); };
+    return [&figure] {
+      const Clusters& clusters = model_in(figure).clusters();
+      const auto& bank = clusters.single();
+      if (bank.writes().size() != 2 || !bank.writes()[0].lost) return false;
+      const auto& next = bank.writes()[1];
+      return next.confirmed && bank.up(bank.leader()) && next.had(bank.leader()) &&
+             next.had_at[bank.leader()] > *std::ranges::min_element(next.had_at);
+    };
+  };
+  play::check_goal("replication-topology-comparison", 2,
+                   {"", "node-1=false,node-4=false", "node-1=false,node-4=false,ann-to-2",
+                    "node-1=false,node-4=false,node-4=true,ann-to-2,deliver-3,node-2=false"},
+                   prepare);
+}
+
+TEST_CASE("The third goal is won exactly when an attack ends with both deposits on every live node",
+          "[replication-topology-comparison][goals][at-random]") {
+  const auto prepare = [](play::Figure& figure) -> play::GoalPredicate {
+    figure.after_command = [&figure](const Command&) { figure.attack(); };
+    return [&figure] {
+      const auto& model = model_in(figure);
+      const Ledger ledger = model.ledger(model.topology());
+      const auto& writes = model.clusters().of(model.topology()).writes();
+      return writes.size() == 2 && writes[0].confirmed && writes[1].confirmed &&
+             std::ranges::all_of(World::all, [&](NodeId node) {
+               return !model.is_up(node) || ledger.balance(node) == 300;
+             });
+    };
+  };
+  play::check_goal("replication-topology-comparison", 3,
+                   {"", "topology=multi-leader,conflicts=merge", "topology=leaderless,w=2",
+                    "topology=leaderless,w=2,conflicts=merge"},
+                   prepare);
+}
+
 TEST_CASE("A replication mode is named wherever it affects a result",
           "[replication-topology-comparison][goals]") {
   for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 
+#include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../puzzle_search.hpp"
 #include "../task_walk.hpp"
@@ -79,24 +80,73 @@ TEST_CASE("The first step's result is about the topology that took the deposit",
                         {"write", "simulate-write ...", texts::write_result}});
 }
 
-TEST_CASE("A failover loses the deposit only if no live replica has a copy",
+TEST_CASE("The crash step is lost and then kept, and its picture says why",
           "[replication-topology-comparison][tasks]") {
   Session session{comparison_sim(), 1};
   play::open_task(session, "crash");
   check_labels(session, stage_texts::crash_chip, 5);
-  CHECK(play::moves(session, "deliver-4 ...") == texts::crash_delivered);
   CHECK(play::moves(session, "node-1=false") == texts::crash_failing_over);
   CHECK(play::moves(session, "...") == texts::crash_survived);
-  CHECK(play::moves(session, "node-4=false ...") == texts::crash_result);
-  CHECK(session.tasks().status().sentence == fill(texts::crash_result, {{"node", 2}}));
+  check_labels(session, texts::fate_survived, 1);
+  CHECK(play::moves(session, "node-4=false ...") == texts::crash_first_lost);
   check_labels(session, hundred_lost(), 1);
+  check_labels(session, texts::took_over_without, 1);
+  // A restart doesn't bring the deposit back.
+  CHECK(play::moves(session, "node-1=true ...") == texts::crash_first_lost);
+  check_balances(session.model(), Topology::single_leader, "0");
+  CHECK(play::moves(session, "ann-to-3") == texts::write_replica);
+  CHECK(play::moves(session, "ann-to-2 ... deliver-5 ...") == texts::crash_second_deposit);
+  CHECK(play::moves(session, "node-2=false ...") == texts::crash_result);
+  CHECK(session.tasks().status().sentence == fill(texts::crash_result, {{"node", 5}}));
+  check_labels(session, texts::fate_survived, 1);
 
-  session.navigator().act_in_task(&TaskPlayer::restart);
-  CHECK(play::moves(session, "deliver-2 deliver-3 deliver-4 deliver-5 ...") == texts::crash_safe);
+  const std::string resent = "node-1=false ... node-4=false ... ann-to-2 ... ";
+  const std::string too_few = resent + "deliver-3 ... node-2=false ...";
+  const std::string no_copy = "node-1=false node-4=false ... node-1=true ... ann-to-2 ... node-2=false ...";
+  play::check_outcomes(comparison_sim().id,
+                       {{"crash", "node-2=false", texts::crash_replica},
+                        {"crash", "deliver-2 ...", texts::crash_safe},
+                        {"crash", too_few, texts::crash_nobody,
+                         {texts::result_no_leader, fill(texts::live_count, {{"count", 2}})}},
+                        {"crash", no_copy, texts::crash_lost_again, {texts::took_over_without}}});
+}
 
-  session.navigator().act_in_task(&TaskPlayer::restart);
-  CHECK(play::moves(session, "node-2=false node-3=false") == texts::crash_replica);
-  CHECK(play::moves(session, "node-1=false") == texts::crash_nobody);
+TEST_CASE("The crash step takes five moves, of three kinds, and luck rarely finds them",
+          "[replication-topology-comparison][puzzles]") {
+  const play::Proof proof = play::search_puzzle(comparison_sim(), "crash", [](const auto& ending) {
+    if (!ending.is_won()) return;
+    CHECK(ending.attempt.count("node-*") == 4);
+    CHECK(ending.attempt.count("ann-to-*") == 1);
+    CHECK(ending.moves.find("=true") != std::string::npos);
+  });
+  if (MICROSIMS_SANITIZED) return;
+  CHECK(proof.solutions > 0);
+  CHECK(proof.random_wins < 0.01);
+}
+
+TEST_CASE("The ocean puzzle explains each option on its board",
+          "[replication-topology-comparison][tasks]") {
+  Session session{comparison_sim(), 1};
+  play::open_task(session, "ocean");
+  for (std::size_t i = 0; i < 3; ++i) {
+    play::moves(session, phrase({"topology=", texts::topologies[i].id, " conflicts=", texts::policies[i].id}));
+    for (const ImVec2 size : topology_boards) {
+      CHECK(play::scene_shows(session, texts::design_notes[i], size));
+      CHECK(play::scene_shows(session, texts::policy_notes[i], size));
+    }
+  }
+}
+
+TEST_CASE("The merge step's sums are those of the author's deposits",
+          "[replication-topology-comparison][tasks]") {
+  const auto session = play::open(comparison_sim(), "deposit=70&second-deposit=30&task=crdt");
+  for (const auto& [rule, amounts] : {std::pair{"merge-larger ...", std::vector{140, 30}},
+                                      {"merge-sum ...", {140, 100, 240, 70}},
+                                      {"merge-per-writer ...", {140, 1, 30, 3, 170}}}) {
+    play::moves(*session, rule);
+    CHECK(play::whole_numbers_in(session->tasks().status().sentence) == amounts);
+  }
+  check_balances(session->model(), Topology::multi_leader, "170");
 }
 
 TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
@@ -146,7 +196,7 @@ TEST_CASE("A screen reader hears what each merge rule did",
   for (const auto& [rule, news, headline] :
        {std::tuple{"merge-sum ...", texts::conflict_twice, "Counted twice"},
         {"merge-larger ...", texts::conflict_kept, "$100 of $400 lost"},
-        {"merge-per-writer ...", texts::conflict_merged_news, "Both kept: $400"}}) {
+        {"merge-per-writer ...", texts::conflict_merged_news, "No loss: $400"}}) {
     play::moves(session, rule);
     CHECK(play::narrated(session).status_line().news == news.view());
     CHECK_THAT(play::narrated(session).describe(),
@@ -257,7 +307,7 @@ TEST_CASE("The status line says when a lost deposit was never acknowledged",
           "[replication-topology-comparison][tasks]") {
   for (const auto& [task, moves, news] :
        {std::tuple{"ghost", "ann-to-1 ... ben-to-4 ... sync ...", texts::lost_unacknowledged},
-        {"crash", "node-1=false ...", texts::lost_for_good}}) {
+        {"crash", "node-1=false ... node-4=false ...", texts::lost_for_good}}) {
     Session session{comparison_sim(), 1};
     play::open_task(session, task);
     play::moves(session, moves);
@@ -278,8 +328,12 @@ TEST_CASE("Each panel gives its total, so that unequal balances don't look like 
   Session session{comparison_sim(), 1};
   session.navigator().play_freely();
   play::moves(session, "simulate-write ... write-all ...");
-  check_labels(session, fill(texts::sum_deposited, {{"total", dollars_text(200)}}), 1);
-  check_labels(session, fill(texts::sum_deposited, {{"total", dollars_text(100)}}), 2);
+  // A narrow panel has one line for all its balances instead.
+  for (const auto& [amount, count] : {std::pair{200, 1}, {100, 2}}) {
+    const std::string dollars = dollars_text(amount);
+    CHECK(label_count(session, fill(texts::sum_deposited, {{"total", dollars}}), {688, 490}) == count);
+    CHECK(label_count(session, fill(texts::all_hold, {{"most", dollars}}), {358, 450}) == count);
+  }
 }
 
 TEST_CASE("The board shows what decides each puzzle", "[replication-topology-comparison][tasks]") {

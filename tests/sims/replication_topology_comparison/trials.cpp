@@ -55,19 +55,19 @@ struct Conditions {
   }
 
   const char* position() const {
-    constexpr const char* positions[][2] = {{"asynchronous", "majority"},
+    constexpr const char* positions[][2] = {{"alone", "majority"},
                                             {"own-writes", "stale"},
                                             {"last-write-wins", "merge"},
                                             {"tokyo", "new-york"}};
     return positions[static_cast<int>(row)][is_switched];
   }
+  const char* switch_id() const { return waits() ? "replication" : texts::switch_of(row).id; }
   std::string query() const {
-    const texts::RowSwitch& control = texts::switch_of(row);
-    std::string text = phrase({"?", control.id, "=", position()});
+    std::string text = phrase({"?", switch_id(), "=", position()});
     for (int node = 1; node <= 5; ++node) {
       if (!is_up(node)) append(text, {"&node-", node, "=false"});
     }
-    return phrase({text, "&test=", control.test});
+    return phrase({text, "&test=", texts::switch_of(row).test});
   }
 };
 
@@ -137,7 +137,7 @@ int tally_busiest(const Conditions& given, Topology topology) {
 }
 
 void run_trial(ReplicationTopologyComparison& sim, const Conditions& given, int crash_at) {
-  play::set(sim, texts::switch_of(given.row).id, given.position());
+  play::set(sim, given.switch_id(), given.position());
   if (crash_at > 0) play::press(sim, trial_button(given.row));
   sim.wait(Milliseconds{crash_at * slow_motion});
   for (int node = 1; node <= 5; ++node) {
@@ -189,7 +189,8 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::assumes_no_waiting, given.waits() && single.latency > peers.latency},
       {texts::assumes_leaders_wait, single.latency == multi.latency},
       {texts::assumes_leader_reads, given.is_switched && single.busiest == peers.busiest},
-      {texts::assumes_shared_reads, std::max(multi.busiest, peers.busiest) >= 10},
+      {texts::assumes_shared_reads, multi.busiest >= 10},
+{texts::assumes_spare_nodes, peers.busiest >= 10 && given.count() == 3},
       {texts::assumes_two_writers,
        kept(Topology::multi_leader) == 300 && !(given.is_up(1) && given.is_up(3))},
       {texts::assumes_merge,
@@ -220,12 +221,14 @@ std::vector<bool> marks_in(const play::Figure& figure) {
   return marks;
 }
 
-// The lines of text from the scorecard's first row down.
+// The lines of text from the scorecard's first row down, without the measurements beside the rows' names.
 std::vector<std::string> scorecard_labels(const play::Figure& figure) {
   const auto first = std::ranges::find(figure.drawn(), texts::score_write_latency.view(),
                                        &Canvas::OccupiedArea::words);
   REQUIRE(first != figure.drawn().end());
-  return figure.labels({0, first->box.y, 10000, 10000});
+  std::vector<std::string> labels = figure.labels({0, first->box.y, 10000, 10000});
+  std::erase_if(labels, [](const std::string& label) { return label.find(" / ") != std::string::npos; });
+  return labels;
 }
 
 std::vector<std::string> textbook_scorecard() {
@@ -295,8 +298,7 @@ TEST_CASE(
       figure.wait(play::long_enough);
       INFO(given.query() << " at " << size.x);
       CHECK(figure.shows(texts::scores[static_cast<int>(given.row)].label));
-      const texts::RowSwitch& control = texts::switch_of(given.row);
-      for (const Option& option : figure.session().find(control.id)->options)
+      for (const Option& option : figure.session().find(given.switch_id())->options)
         CHECK(figure.shows(option.label));
       CHECK(scorecard_labels(figure) == textbook_scorecard());
       for (const Topology topology : all_topologies) {
@@ -316,6 +318,7 @@ TEST_CASE("Where a run contradicts a rating, the status line says when the ratin
   for (const auto& [moves, row, marks, sentence] :
        {std::tuple{"test-latency", TrialKind::latency, Marks{false, true, false},
                    texts::assumes_leaders_wait},
+        {"two-leaders=wait", TrialKind::latency, Marks{false, false, false}, texts::found_leaders_wait},
         {"replication=majority", TrialKind::latency, Marks{true, false, false},
          texts::assumes_no_waiting},
         {"replication=asynchronous,test-reads", TrialKind::reads, Marks{false, false, false},
@@ -324,6 +327,7 @@ TEST_CASE("Where a run contradicts a rating, the status line says when the ratin
          texts::assumes_leader_reads},
         {"test-conflicts", TrialKind::conflicts, Marks{false, false, true}, texts::assumes_merge},
         {"conflicts=merge", TrialKind::conflicts, Marks{false, false, true}, texts::found_merged},
+        {"conflicts=ask", TrialKind::conflicts, Marks{false, false, false}, texts::found_exposed},
         {"test-geography", TrialKind::geography, Marks{false, false, false}, texts::found_tokyo},
         {"ben-in=new-york", TrialKind::geography, Marks{true, false, true},
          texts::assumes_local_nodes}}) {
@@ -367,13 +371,56 @@ TEST_CASE("A crash repeats the test on screen, and its failover happens only onc
 
 TEST_CASE("A row's switch also applies to Simulate Write",
           "[replication-topology-comparison][trials]") {
-  play::Figure figure{scorecard_sim, "?test=latency"};
+  play::Figure figure{scorecard_sim, "?replication=semi-synchronous&test=latency"};
   figure.tap("replication=majority");
   figure.use("simulate-write");
   figure.wait(0.3);
   figure.tap("node-1");
   figure.settle();
   CHECK(comparison_in(figure).ledger(Topology::single_leader).balance(1) == 100);
+}
+
+TEST_CASE("Leaders that wait for each other take a second round trip, and need each other",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim, "?test=latency"};
+  figure.tap("two-leaders=wait");
+  figure.settle();
+  CHECK(comparison_in(figure).results()[1].latency == distributed::simulation::milliseconds(2 * 10 + 2 * 16));
+  CHECK(figure.shows(texts::why_both_leaders));
+  figure.tap("node-3");
+  figure.settle();
+  CHECK(figure.shows(texts::why_needs_both_leaders));
+  CHECK_THAT(figure.said(), play::HasSentence(texts::found_blocked, {{"names", texts::topology_multi_leader}}));
+}
+
+TEST_CASE("The scorecard keeps each measurement for as long as its conditions hold",
+          "[replication-topology-comparison][trials]") {
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    play::Figure figure{scorecard_sim, "", size};
+    const auto measurements_after = [&figure](const char* moves) {
+      figure.use(moves);
+      figure.settle();
+      std::vector<std::vector<int>> numbers;
+      for (const std::string& label : figure.labels()) {
+        if (label.find(" / ") != std::string::npos) numbers.push_back(play::whole_numbers_in(label));
+      }
+      return numbers;
+    };
+    using Rows = std::vector<std::vector<int>>;
+    for (const char* row : {"test-latency", "test-reads", "test-conflicts"}) measurements_after(row);
+    CHECK(measurements_after("test-geography") == Rows{{20, 20, 28}, {10, 5, 6}, {0, 100, 100}, {180, 20, 28}});
+    CHECK(measurements_after("simulate-write,conflicts=merge") == Rows{{20, 20, 28}, {10, 5, 6}, {180, 20, 28}});
+    CHECK(measurements_after("node-2=false").empty());
+    CHECK(measurements_after("node-2=true").size() == 3);
+    CHECK(measurements_after("w=2").empty());
+  }
+}
+
+TEST_CASE("A node with two versions shows both", "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim, "?conflicts=ask&test=conflicts"};
+  figure.settle();
+  CHECK(std::ranges::count(figure.labels(), "$100") == 10);
+  CHECK(std::ranges::count(figure.labels(), "$200") == 10);
 }
 
 TEST_CASE("Leaderless doesn't claim to show users their own writes unless its quorums overlap",
@@ -448,7 +495,7 @@ TEST_CASE("Every amount follows the deposits that a URL sets",
   };
   for (const auto& [moves, label] : {std::pair{"simulate-write", "$35 deposited"},
                                      {"test-conflicts", "$35 of $495 lost"},
-                                     {"conflicts=merge", "Both kept: $495"}}) {
+                                     {"conflicts=merge", "No loss: $495"}}) {
     figure.use(moves);
     figure.settle();
     CHECK(figure.shows(label));
