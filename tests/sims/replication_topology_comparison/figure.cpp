@@ -176,7 +176,8 @@ class AuditedFigure : public play::Figure {
       SeenPanel& panel = panels_.at(static_cast<std::size_t>(3 * text.box.center().x / size_.x));
       if (text.piece.width > 0 && std::abs(text.piece.width - text.piece.height) < 0.01f) {
         read_token(text, panel);
-      } else if (text.box.y > size_.y / 3 || (text.piece.width > 0 && text.words.starts_with('$'))) {
+      } else if (text.box.y > size_.y / 3 ||
+                 (text.piece.width > 0 && text.words.starts_with('$'))) {
         read_foot(text, panel);
       }
     }

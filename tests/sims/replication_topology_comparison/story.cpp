@@ -102,11 +102,14 @@ TEST_CASE("The crash step is lost and then kept, and its picture says why",
 
   const std::string resent = "node-1=false ... node-4=false ... ann-to-2 ... ";
   const std::string too_few = resent + "deliver-3 ... node-2=false ...";
-  const std::string no_copy = "node-1=false node-4=false ... node-1=true ... ann-to-2 ... node-2=false ...";
+  const std::string no_copy =
+      "node-1=false node-4=false ... node-1=true ... ann-to-2 ... node-2=false ...";
   play::check_outcomes(comparison_sim().id,
                        {{"crash", "node-2=false", texts::crash_replica},
                         {"crash", "deliver-2 ...", texts::crash_safe},
-                        {"crash", too_few, texts::crash_nobody,
+                        {"crash",
+                         too_few,
+                         texts::crash_nobody,
                          {texts::result_no_leader, fill(texts::live_count, {{"count", 2}})}},
                         {"crash", no_copy, texts::crash_lost_again, {texts::took_over_without}}});
 }
@@ -129,7 +132,8 @@ TEST_CASE("The ocean puzzle explains each option on its board",
   Session session{comparison_sim(), 1};
   play::open_task(session, "ocean");
   for (std::size_t i = 0; i < 3; ++i) {
-    play::moves(session, phrase({"topology=", texts::topologies[i].id, " conflicts=", texts::policies[i].id}));
+    play::moves(session, phrase({"topology=", texts::topologies[i].id,
+                                 " conflicts=", texts::policies[i].id}));
     for (const ImVec2 size : topology_boards) {
       CHECK(play::scene_shows(session, texts::design_notes[i], size));
       CHECK(play::scene_shows(session, texts::policy_notes[i], size));
@@ -331,7 +335,8 @@ TEST_CASE("Each panel gives its total, so that unequal balances don't look like 
   // A narrow panel has one line for all its balances instead.
   for (const auto& [amount, count] : {std::pair{200, 1}, {100, 2}}) {
     const std::string dollars = dollars_text(amount);
-    CHECK(label_count(session, fill(texts::sum_deposited, {{"total", dollars}}), {688, 490}) == count);
+    CHECK(label_count(session, fill(texts::sum_deposited, {{"total", dollars}}), {688, 490}) ==
+          count);
     CHECK(label_count(session, fill(texts::all_hold, {{"most", dollars}}), {358, 450}) == count);
   }
 }

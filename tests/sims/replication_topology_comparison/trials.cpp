@@ -190,7 +190,7 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::assumes_leaders_wait, single.latency == multi.latency},
       {texts::assumes_leader_reads, given.is_switched && single.busiest == peers.busiest},
       {texts::assumes_shared_reads, multi.busiest >= 10},
-{texts::assumes_spare_nodes, peers.busiest >= 10 && given.count() == 3},
+      {texts::assumes_spare_nodes, peers.busiest >= 10 && given.count() == 3},
       {texts::assumes_two_writers,
        kept(Topology::multi_leader) == 300 && !(given.is_up(1) && given.is_up(3))},
       {texts::assumes_merge,
@@ -227,7 +227,8 @@ std::vector<std::string> scorecard_labels(const play::Figure& figure) {
                                        &Canvas::OccupiedArea::words);
   REQUIRE(first != figure.drawn().end());
   std::vector<std::string> labels = figure.labels({0, first->box.y, 10000, 10000});
-  std::erase_if(labels, [](const std::string& label) { return label.find(" / ") != std::string::npos; });
+  std::erase_if(labels,
+                [](const std::string& label) { return label.find(" / ") != std::string::npos; });
   return labels;
 }
 
@@ -318,7 +319,8 @@ TEST_CASE("Where a run contradicts a rating, the status line says when the ratin
   for (const auto& [moves, row, marks, sentence] :
        {std::tuple{"test-latency", TrialKind::latency, Marks{false, true, false},
                    texts::assumes_leaders_wait},
-        {"two-leaders=wait", TrialKind::latency, Marks{false, false, false}, texts::found_leaders_wait},
+        {"two-leaders=wait", TrialKind::latency, Marks{false, false, false},
+         texts::found_leaders_wait},
         {"replication=majority", TrialKind::latency, Marks{true, false, false},
          texts::assumes_no_waiting},
         {"replication=asynchronous,test-reads", TrialKind::reads, Marks{false, false, false},
@@ -385,12 +387,14 @@ TEST_CASE("Leaders that wait for each other take a second round trip, and need e
   play::Figure figure{scorecard_sim, "?test=latency"};
   figure.tap("two-leaders=wait");
   figure.settle();
-  CHECK(comparison_in(figure).results()[1].latency == distributed::simulation::milliseconds(2 * 10 + 2 * 16));
+  CHECK(comparison_in(figure).results()[1].latency ==
+        distributed::simulation::milliseconds(2 * 10 + 2 * 16));
   CHECK(figure.shows(texts::why_both_leaders));
   figure.tap("node-3");
   figure.settle();
   CHECK(figure.shows(texts::why_needs_both_leaders));
-  CHECK_THAT(figure.said(), play::HasSentence(texts::found_blocked, {{"names", texts::topology_multi_leader}}));
+  CHECK_THAT(figure.said(),
+             play::HasSentence(texts::found_blocked, {{"names", texts::topology_multi_leader}}));
 }
 
 TEST_CASE("The scorecard keeps each measurement for as long as its conditions hold",
@@ -402,14 +406,18 @@ TEST_CASE("The scorecard keeps each measurement for as long as its conditions ho
       figure.settle();
       std::vector<std::vector<int>> numbers;
       for (const std::string& label : figure.labels()) {
-        if (label.find(" / ") != std::string::npos) numbers.push_back(play::whole_numbers_in(label));
+        if (label.find(" / ") != std::string::npos)
+          numbers.push_back(play::whole_numbers_in(label));
       }
       return numbers;
     };
     using Rows = std::vector<std::vector<int>>;
-    for (const char* row : {"test-latency", "test-reads", "test-conflicts"}) measurements_after(row);
-    CHECK(measurements_after("test-geography") == Rows{{20, 20, 28}, {10, 5, 6}, {0, 100, 100}, {180, 20, 28}});
-    CHECK(measurements_after("simulate-write,conflicts=merge") == Rows{{20, 20, 28}, {10, 5, 6}, {180, 20, 28}});
+    for (const char* row : {"test-latency", "test-reads", "test-conflicts"})
+      measurements_after(row);
+    CHECK(measurements_after("test-geography") ==
+          Rows{{20, 20, 28}, {10, 5, 6}, {0, 100, 100}, {180, 20, 28}});
+    CHECK(measurements_after("simulate-write,conflicts=merge") ==
+          Rows{{20, 20, 28}, {10, 5, 6}, {180, 20, 28}});
     CHECK(measurements_after("node-2=false").empty());
     CHECK(measurements_after("node-2=true").size() == 3);
     CHECK(measurements_after("w=2").empty());
