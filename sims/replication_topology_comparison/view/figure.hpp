@@ -9,10 +9,9 @@ struct PanelPlan {
   float gap, margin;    // between panels, and between a panel's side and its outer nodes
   float radius, radii;  // the nodes shrink if they get less than `radii` times `radius` of height
   float least_radius;
-  float shoulder = 1;  // how far down a region's outer replicas sit, from 0 to 1
-  float coast =
-      0;           // how far node 4 moves east of the middle to make way for the ocean, from 0 to 1
-  float neck = 0;  // how far apart the wires to the lower peers run; 0 for straight wires
+  float shoulder = 1;       // how far down a region's outer replicas sit, from 0 to 1
+  float regions_scale = 1;  // of the nodes, to leave room for the ocean
+  float neck = 0;           // how far apart the wires to the lower peers run; 0 for straight wires
   cast::Size title;
   cast::Stretch foot;  // the room for a result, in ems
 };

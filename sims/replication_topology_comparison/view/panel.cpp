@@ -41,7 +41,6 @@ class Panel : Diagram {
     if (topology_ == Topology::leaderless) draw_messages();
     for (const NodeId node : World::all) draw_node(node);
     for (const NodeId node : World::all) draw_node_badge(node);
-    if (has_regions_) draw_ocean_name();
     if (style_.shows_whose) {
       draw_collision();
       client = draw_client_deposit(0);
@@ -91,6 +90,7 @@ class Panel : Diagram {
   void seat_nodes(float ceiling, float floor) {
     const float room = floor - ceiling;
     radius_ = std::clamp(room / plan_.radii, plan_.least_radius, plan_.radius);
+    if (has_regions_) radius_ *= plan_.regions_scale;
     const float top = ceiling + 0.13f * room + 1.5f * radius_, span = floor - 1.25f * radius_ - top;
     const float outer = box_.width / 2 - plan_.margin - radius_;
     const float inner = std::min(outer, 2.1f * radius_);
@@ -98,11 +98,12 @@ class Panel : Diagram {
     const bool is_short = span < 3.6f * radius_;
     const float side = is_short ? inner : (outer + inner) / 2;
     const auto at = [&](float x, float y) { return Point{box_.center().x + x, top + y * span}; };
-    if (has_regions_ || topology_ == Topology::multi_leader) {
-      // The ocean's name goes under node 2.
-      const float west = has_regions_ ? 0.68f : plan_.shoulder;
-      seats_ = {at(has_regions_ ? -outer : -side, 0), at(-outer, west), at(side, 0),
-                at(has_regions_ ? plan_.coast * outer : 0, 1), at(outer, plan_.shoulder)};
+    if (has_regions_) {
+      const float coast = 0.42f * outer;
+      seats_ = {at(-outer, 0), at(-outer, 1), at(coast, 0), at(coast, 1), at(outer, 0.5f)};
+    } else if (topology_ == Topology::multi_leader) {
+      seats_ = {at(-side, 0), at(-outer, plan_.shoulder), at(side, 0), at(0, 1),
+                at(outer, plan_.shoulder)};
     } else if (topology_ == Topology::leaderless) {
       const bool is_flat = is_short && outer > 3 * radius_;
       const Point low = is_flat ? Point{2.6f * radius_, 0.95f} : Point{inner, 0.6f};
@@ -118,11 +119,16 @@ class Panel : Diagram {
     const float middle = box_.center().x, offset = outlet.x - middle, across = seat.x - middle;
     Route route{outlet + Point{offset == 0 ? 0.13f * across : 0, 0}};
     const bool is_low = seat.y > seats_[0].y;
-    const bool is_tree = topology_ == Topology::single_leader && !has_regions_;
+    const bool is_tree = topology_ == Topology::single_leader;
     // Only a lone client's wires to a ring of peers can be straight without crossing the upper nodes.
-    const bool is_fan = topology_ == Topology::leaderless && !style_.shows_whose && !has_regions_;
+    const bool is_fan = topology_ == Topology::leaderless && !style_.shows_whose;
     const float neck = is_fan ? plan_.neck : std::max(plan_.neck, 0.24f);
-    if (is_low && is_tree) {
+    if (is_low && has_regions_) {
+      // It passes the region's upper node, on the side where its own node is or else along the shore.
+      const Point upper = seats_[World::is_in_region_b(node) ? 2 : 0];
+      route.add(upper + Point{(node == 3 ? -1.4f : 1.4f) * radius_, -0.6f * radius_});
+      if (node != 4) route.add(upper + Point{(node == 3 ? -1.4f : 1.4f) * radius_, radius_});
+    } else if (is_low && is_tree) {
       const float aside = std::max(1.3f * radius_, 0.75f * std::abs(across));
       route.add({middle + std::copysign(aside, across), seats_[0].y - 0.7f * radius_});
     } else if (is_low && neck > 0) {
@@ -157,7 +163,7 @@ class Panel : Diagram {
     if (!conflict) return;
     const Point at = topology_ == Topology::multi_leader
                          ? between(seats_[0], seats_[2], 0.5f)
-                         : seats_[conflict->found_by] - Point{0, 1.25f * radius_};
+                         : seats_[conflict->found_by] - Point{0, 1.42f * radius_};
     const float size = 0.58f * radius_ * board_.entrance(phrase({"collision ", id_of(topology_)}));
     if (size < 1) return;
     Route burst;
@@ -170,17 +176,6 @@ class Panel : Diagram {
         clusters_.rules().policy == distributed::replication::ConflictPolicy::crdt;
     board_.polygon(burst, {board_.hue(is_merged ? Color::good : Color::bad).fill,
                            board_.theme().region, 1.5f});
-  }
-
-  Point ocean_name_at() const {
-    return {box_.x + plan_.margin / 2 + board_.measure(texts::ocean).x / 2 + 0.1f * em_,
-            seats_[3].y + 0.85f * radius_};
-  }
-
-  void draw_ocean_name() const {
-    const Point size = board_.measure(texts::ocean);
-    if (board_.is_free(board_.box_at(ocean_name_at(), size)))
-      board_.text(ocean_name_at(), texts::ocean);
   }
 
   // Returns a lone client's bounds. Two clients are only seated, because they go on top of their wires.
@@ -208,34 +203,36 @@ class Panel : Diagram {
     return client;
   }
 
+  // The water between the two regions' nodes, from this height down.
+  void draw_ocean(float top) const {
+    const float shore = radius_ + 0.1f * em_;
+    const float west = seats_[0].x + shore;
+    const float floor = seats_[1].y + 1.2f * radius_;
+    const Box sea{west, top, seats_[2].x - shore - west, floor - top};
+    board_.box(sea, 0.5f * em_, {water_color()});
+    for (const float share : {0.12f, 0.42f, 0.7f})
+      draw_wave({sea.center().x, top + share * sea.height});
+    if (board_.fits(texts::ocean, sea.width))
+      board_.text(inside(sea, Side::below, 0.15f), texts::ocean);
+  }
+
   // Ben's tag stands in for the name of his own city. Returns its bounds.
   Box draw_cities(const Box& title) {
-    const Point north{box_.center().x, title.bottom() + 0.6f * em_};
-    const Point bend{north.x, seats_[0].y};
-    const Point strait{(seats_[1].x + seats_[3].x) / 2, (seats_[1].y + seats_[3].y) / 2};
-    const Point bay = ocean_name_at();
-    const Route ocean =
-        Route{north, bend, strait, {strait.x - 0.3f * radius_, bay.y}, bay - Point{0.9f * em_, 0}}
-            .rounded(em_);
-    board_.line(ocean, water_color(), 1.35f * em_);
-    for (const float share : {0.14f, 0.42f, 0.6f}) draw_wave(ocean.at(share));
-
-    const Box shore = box_around(north + Point{0, 0.5f * em_});
+    const Box line{box_.x + plan_.margin / 2, title.bottom() + 0.3f * em_,
+                   box_.width - plan_.margin, 1.6f * em_};
+    draw_ocean(line.bottom() + 0.15f * em_);
     const bool is_in_tokyo = clusters_.world().site == World::Site::tokyo;
-    const float room = box_.width / 2 - 1.3f * em_;
+    const float room = line.width / 2 - 0.2f * em_;
     const Text home = is_in_tokyo ? texts::tokyo : texts::new_york_short;
     const std::string name = fill(texts::ben_in, {{"name", texts::ben}, {"city", home}});
-    const Box ben = draw_tag(
-        board_, beside(shore, is_in_tokyo ? Side::right : Side::left, board_.pick(0.8f, 0.2f)),
-        board_.fitting({name, home}, room), Color::down);
+    const Box ben = draw_tag(board_, inside(line, is_in_tokyo ? Side::right : Side::left, 0),
+                             board_.fitting({name, home}, room - 0.9f * em_), Color::down);
     outlets_[1] = Point{ben.bottom_middle()} + Point{0, 0.2f * em_};
     const Type quiet{.color = board_.theme().text_soft, .is_bold = false};
     const std::string abroad =
         is_in_tokyo ? board_.fitting({texts::new_york, texts::new_york_short, ""}, room, quiet)
                     : board_.fitting({texts::tokyo, ""}, room, quiet);
-    const Anchor far_shore = beside(shore, is_in_tokyo ? Side::left : Side::right, 0.85f);
-    if (board_.is_free(board_.box_at(far_shore, board_.measure(abroad, quiet))))
-      board_.text(far_shore, abroad, quiet);
+    board_.text(inside(line, is_in_tokyo ? Side::left : Side::right, 0.3f), abroad, quiet);
     return ben;
   }
 

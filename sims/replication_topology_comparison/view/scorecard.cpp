@@ -39,7 +39,9 @@ void draw_score_row(Board& board, const ReplicationTopologyComparison& model, Tr
   const Box band = cut_top(ratings, std::max(1.05f * em, 0.46f * row.height));
   const ImU32 tint = mixed(theme.region, accent, 0.13f);
   board.box(band, 0.4f * em, {is_chosen || is_hovered ? tint : theme.board});
-  if (is_chosen) board.box(row, 0.4f * em, {0, accent, 0.11f * em});
+  if (is_chosen)
+    board.box({row.x, row.y, row.width, row.height - 0.08f * em}, 0.4f * em,
+              {0, accent, 0.11f * em});
 
   const Point start = Point{band.left_middle()} + Point{1.5f * em, 0};
   const Box name = board.text(start, score.label, {.color = accent, .align = Align::left});
