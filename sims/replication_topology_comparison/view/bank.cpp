@@ -197,6 +197,8 @@ class Bank : Diagram {
     const Point riser = side(Point{client_.riser, start.y});
     // A replica that has taken over gets its deposits along the wires under the first leader.
     if (shape_ == Shape::tree && node > 0) {
+      if (std::abs(seat.x - riser.x) < 2 * radius_ && riser.x < seat.x)
+        return Route{start, riser, {riser.x, seat.y - radius_}, seat}.trimmed(0, radius_ + 3);
       const float y = seats_[0].y + 1.24f * radius_ + 0.3f * em_;
       const Point rim = seat + Point{riser.x < seat.x ? -0.8f : 0.8f, -0.68f} * radius_;
       return {start, riser, {riser.x, y}, {rim.x, y}, rim};
@@ -238,7 +240,7 @@ class Bank : Diagram {
 
   Point held_copy_at(NodeId from, NodeId to) const override {
     if (shape_ == Shape::tree)
-      return seats_[to] + Point{0, (to > 0 ? -1 : 1) * (radius_ + 2.2f * em_)};
+      return seats_[to] + Point{0, to > 0 ? -radius_ - 2.2f * em_ : radius_ + 1.4f * em_};
     return node_route(from, to).at(leads(to) ? 0.47f : 0.52f);
   }
 
@@ -280,7 +282,7 @@ class Bank : Diagram {
     }
     // It joins the two grounds, because every message between them depends on it.
     const float y = west.bottom() - 1.1f * em_;
-    const Route cable{{west.right() - 0.9f * em_, y}, {ground.x + 0.9f * em_, y}};
+    const Route cable{{west.right() - 0.3f * em_, y}, {ground.x + 0.3f * em_, y}};
     const bool is_cut = clusters_.is_cable_cut();
     const ImU32 sheath = board_.theme().text_soft;
     is_cut ? draw_link(board_, {.route = cable, .is_cut = true})
