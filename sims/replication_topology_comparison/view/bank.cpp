@@ -321,6 +321,11 @@ class Bank : Diagram {
 
   void draw_node(NodeId node) const {
     Server server = server_for(node);
+    // On a smaller token, these words would come and go with the frame's size.
+    if (has_cable_ || board_.pick(false, true)) {
+      server.name.clear();
+      if (!leads(node)) server.detail.clear();
+    }
     const auto can_carry = [&](std::size_t client) {
       return holds_deposit(client) && board_.allows({carry_id(client, node), {}});
     };
@@ -333,7 +338,7 @@ class Bank : Diagram {
       const std::string label = fill(texts::carry, {{"name", texts::ann}, {"node", node + 1}});
       server.chips.all.push_back({texts::deliver, {{carry_id(0, node), {}}, label}, Color::write});
     } else if (shape_ == Shape::tree && (is_up || has_recovery_)) {
-      server.chips.all.push_back(crash_chip({node_id(node), !is_up}, is_up, server.name));
+      server.chips.all.push_back(crash_chip({node_id(node), !is_up}, is_up, node_name(node)));
     }
     if (shape_ == Shape::tree && node == 0) server.chips.side = plan_.root_side;
     if (!is_alone_ && (can_carry(0) || can_carry(1))) {
@@ -352,7 +357,7 @@ class Bank : Diagram {
     if (const auto rejection = model_.rejection(); rejection && rejection->node == node) {
       // It keeps clear of chips and of waiting copies.
       if (is_alone_ && clusters_.copy_waits_at(topology_, node)) return;
-      const bool is_low = !is_alone_ && seats_[node].y > seats_[0].y;
+      const bool is_low = has_cable_ || (!is_alone_ && seats_[node].y > seats_[0].y);
       draw_label(board_, is_low ? below(token, 0.5f) : above(token, leads(node) ? 1.4f : 0.15f),
                  fill(texts::rejections[static_cast<int>(rejection->why) - 1],
                       {{"name", name_of_client(World::is_in_region_b(node) ? 0 : 1)}}),

@@ -49,8 +49,9 @@ void draw_score_row(Board& board, const ReplicationTopologyComparison& model, Tr
       board, model, kind,
       {name.right() + em, band.y, band.right() - name.right() - 1.5f * em, band.height});
   for (const Topology topology : all_topologies) {
-    board.text(third_of(ratings, topology, board.pick(14.f, 4.f)).center(),
-               score.ratings[static_cast<int>(topology)]);
+    const Text rating = score.ratings[static_cast<int>(topology)];
+    const Box cell = third_of(ratings, topology, board.pick(14.f, 4.f));
+    board.text(board.box_at(cell.center(), board.measure(rating)).center(), rating);
   }
   if (!board.offers(test.command)) return;
   const Pen::Scope placed = board.place(start, em / 20);
