@@ -357,10 +357,14 @@ class Bank : Diagram {
     if (const auto rejection = model_.rejection(); rejection && rejection->node == node) {
       // It keeps clear of chips and of waiting copies.
       if (is_alone_ && clusters_.copy_waits_at(topology_, node)) return;
+      const std::string why = fill(texts::rejections[static_cast<int>(rejection->why) - 1],
+                                   {{"name", name_of_client(World::is_in_region_b(node) ? 0 : 1)}});
+      if (has_cable_ && leads(node)) {
+        draw_label(board_, right_of(token), why, Color::bad, 8 * em_);
+        return;
+      }
       const bool is_low = has_cable_ || (!is_alone_ && seats_[node].y > seats_[0].y);
-      draw_label(board_, is_low ? below(token, 0.5f) : above(token, leads(node) ? 1.4f : 0.15f),
-                 fill(texts::rejections[static_cast<int>(rejection->why) - 1],
-                      {{"name", name_of_client(World::is_in_region_b(node) ? 0 : 1)}}),
+      draw_label(board_, is_low ? below(token, 0.5f) : above(token, leads(node) ? 1.4f : 0.15f), why,
                  Color::bad, is_alone_ ? width : 0);
     } else if (has_recovery_) {
       draw_part_in_failover(node);
