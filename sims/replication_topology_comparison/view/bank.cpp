@@ -364,8 +364,8 @@ class Bank : Diagram {
         return;
       }
       const bool is_low = has_cable_ || (!is_alone_ && seats_[node].y > seats_[0].y);
-      draw_label(board_, is_low ? below(token, 0.5f) : above(token, leads(node) ? 1.4f : 0.15f), why,
-                 Color::bad, is_alone_ ? width : 0);
+      draw_label(board_, is_low ? below(token, 0.5f) : above(token, leads(node) ? 1.4f : 0.15f),
+                 why, Color::bad, is_alone_ ? width : 0);
     } else if (has_recovery_) {
       draw_part_in_failover(node);
     } else if (shape_ == Shape::tree ||
