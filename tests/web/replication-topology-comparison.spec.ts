@@ -199,9 +199,9 @@ test.describe('on a phone', () => {
 });
 
 test("a result's reason opens over the foot of the scene, not on the controls above it", async ({ page }) => {
-  await openStory(page, '?task=crash', '/sims/replication-topology-comparison/main.html');
+  await openStory(page, '?task=conflict', '/sims/replication-topology-comparison/main.html');
   await page.locator('[data-story-action]').click();
-  await advance(page, 120); // the solution has three failovers
+  await advance(page, 60);
   await page.locator('.why summary').click();
   for (const width of [690, 390]) {
     await page.setViewportSize({ width, height: 664 });
