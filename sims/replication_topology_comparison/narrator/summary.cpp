@@ -47,7 +47,7 @@ SummaryTable scorecard_table() {
 }  // namespace
 
 std::string trial_question(const ReplicationTopologyComparison& model) {
-  return fill(texts::trial_tasks[static_cast<int>(model.trial()->kind)],
+  return fill(texts::trial_tasks[static_cast<int>(*model.trial())],
               {{"ann", texts::ann},
                {"ben", texts::ben},
                {"first", dollars_text(model.rules().amounts[0])},
@@ -64,11 +64,17 @@ std::string crashes_in_words(const ReplicationTopologyComparison& model) {
 
 SceneSummary scene_summary(const ReplicationTopologyComparison& model) {
   SceneSummary summary{.table = scorecard_table()};
-  if (model.trial() && !model.trial()->is_drill()) summary.items.push_back(trial_question(model));
+  if (model.trial()) summary.items.push_back(trial_question(model));
   const std::string crashes = crashes_in_words(model);
   if (!crashes.empty()) summary.items.push_back(crashes);
   for (const Topology topology : all_topologies)
     summary.items.push_back(panel_summary(model, topology));
+  for (const TrialKind kind : all_trials) {
+    const std::string measured = measurement_text(model, kind);
+    if (measured.empty() || model.trial() == kind) continue;
+    const Text row = texts::scores[static_cast<std::size_t>(kind)].label;
+    summary.items.push_back(as_sentence(labeled(row, measured)));
+  }
   summary.items.push_back(fill(texts::panels, {{"topology", title_of(model.topology())}}));
   return summary;
 }

@@ -9,11 +9,11 @@ struct PanelPlan {
   float gap, margin;    // between panels, and between a panel's side and its outer nodes
   float radius, radii;  // the nodes shrink if they get less than `radii` times `radius` of height
   float least_radius;
-  float shoulder = 1;  // how far down a region's outer replicas sit, from 0 to 1
-  float neck = 0;      // how far apart the wires to the lower peers run; 0 for straight wires
+  float shoulder = 1;       // how far down a region's outer replicas sit, from 0 to 1
+  float regions_scale = 1;  // of the nodes, to leave room for the ocean
+  float neck = 0;           // how far apart the wires to the lower peers run; 0 for straight wires
   cast::Size title;
   cast::Stretch foot;  // the room for a result, in ems
-  enum class Client { under_title, beside_title, hidden } client = Client::under_title;
 };
 
 /// The third of `all` that belongs to a topology.
@@ -30,7 +30,6 @@ void draw_panel(cast::Board& board, const ReplicationTopologyComparison& model, 
 
 /// Each of these draws at the bottom of `area`, and removes that part from it.
 void draw_scorecard(cast::Board& board, const ReplicationTopologyComparison& model, Box& area);
-void draw_column_headings(cast::Board& board, Box& area);
 void draw_trial_switch(cast::Board& board, const ReplicationTopologyComparison& model, Box& area);
 
 }  // namespace microsims::topology_scene

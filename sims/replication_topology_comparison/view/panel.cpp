@@ -25,22 +25,16 @@ class Panel : Diagram {
 
   void draw(float pulse) {
     draw_ground(board_, box_, 0.9f * em_);
-    const Flush flush = has_client_aside_ ? Flush::start : Flush::center;
     const Box title =
-        board_.text(inside(inner_, Side::above, 0.45f, flush), title_of(topology_), {plan_.title});
+        board_.text(inside(inner_, Side::above, 0.45f), title_of(topology_), {plan_.title});
     draw_highlight(title);
-    const float ceiling =
-        title.bottom() + (plan_.client == PanelPlan::Client::under_title ? 2.1f : -0.6f) * em_;
-    seat_nodes(ceiling, foot().y - board_.stretch({0, 0.3f}) * em_);
-    if (is_miniature_) {
-      for (const NodeId node : World::all) draw_node(node);
-      draw_result();
-      return;
-    }
+    seat_nodes(title.bottom() + 2.1f * em_, foot().y - board_.stretch({0, 0.3f}) * em_);
     Box client = draw_clients(title);
     for (const NodeId node : World::all) {
-      if (!trial_ && !style_.shows_whose && model_.is_usual_receiver(topology_, node))
-        draw_arrow(client_route(0, node), Color::idle, clusters_.up(node));
+      // A leaderless write could as well go to the other nodes, which get dotted wires.
+      const bool is_usual = model_.is_usual_receiver(topology_, node);
+      if (!trial_ && !style_.shows_whose && (is_usual || topology_ == Topology::leaderless))
+        draw_arrow(client_route(0, node), Color::idle, is_usual && clusters_.up(node));
     }
     pulse > 0 ? draw_pulse(pulse) : draw_wires();
     // Messages between peers cross other nodes, so they pass behind them.
@@ -48,6 +42,7 @@ class Panel : Diagram {
     for (const NodeId node : World::all) draw_node(node);
     for (const NodeId node : World::all) draw_node_badge(node);
     if (style_.shows_whose) {
+      draw_collision();
       client = draw_client_deposit(0);
       draw_client_deposit(1);
     }
@@ -62,7 +57,7 @@ class Panel : Diagram {
   }
 
  private:
-  bool is_testing(TrialKind kind) const { return trial_ && trial_->kind == kind; }
+  bool is_testing(TrialKind kind) const { return trial_ == kind; }
 
   // The room for a result. It is always kept, so that no node moves when one appears.
   Box foot() const {
@@ -95,6 +90,7 @@ class Panel : Diagram {
   void seat_nodes(float ceiling, float floor) {
     const float room = floor - ceiling;
     radius_ = std::clamp(room / plan_.radii, plan_.least_radius, plan_.radius);
+    if (has_regions_) radius_ *= plan_.regions_scale;
     const float top = ceiling + 0.13f * room + 1.5f * radius_, span = floor - 1.25f * radius_ - top;
     const float outer = box_.width / 2 - plan_.margin - radius_;
     const float inner = std::min(outer, 2.1f * radius_);
@@ -102,7 +98,10 @@ class Panel : Diagram {
     const bool is_short = span < 3.6f * radius_;
     const float side = is_short ? inner : (outer + inner) / 2;
     const auto at = [&](float x, float y) { return Point{box_.center().x + x, top + y * span}; };
-    if (has_regions_ || is_miniature_ || topology_ == Topology::multi_leader) {
+    if (has_regions_) {
+      const float coast = 0.42f * outer;
+      seats_ = {at(-outer, 0), at(-outer, 1), at(coast, 0), at(coast, 1), at(outer, 0.5f)};
+    } else if (topology_ == Topology::multi_leader) {
       seats_ = {at(-side, 0), at(-outer, plan_.shoulder), at(side, 0), at(0, 1),
                 at(outer, plan_.shoulder)};
     } else if (topology_ == Topology::leaderless) {
@@ -120,14 +119,18 @@ class Panel : Diagram {
     const float middle = box_.center().x, offset = outlet.x - middle, across = seat.x - middle;
     Route route{outlet + Point{offset == 0 ? 0.13f * across : 0, 0}};
     const bool is_low = seat.y > seats_[0].y;
-    const bool is_tree = topology_ == Topology::single_leader && !has_regions_;
+    const bool is_tree = topology_ == Topology::single_leader;
     // Only a lone client's wires to a ring of peers can be straight without crossing the upper nodes.
-    const bool is_fan = topology_ == Topology::leaderless && !style_.shows_whose && !has_regions_;
+    const bool is_fan = topology_ == Topology::leaderless && !style_.shows_whose;
     const float neck = is_fan ? plan_.neck : std::max(plan_.neck, 0.24f);
-    if (is_low && is_tree) {
+    if (is_low && has_regions_) {
+      // It passes the region's upper node, on the side where its own node is or else along the shore.
+      const Point upper = seats_[World::is_in_region_b(node) ? 2 : 0];
+      route.add(upper + Point{(node == 3 ? -1.4f : 1.4f) * radius_, -0.6f * radius_});
+      if (node != 4) route.add(upper + Point{(node == 3 ? -1.4f : 1.4f) * radius_, radius_});
+    } else if (is_low && is_tree) {
       const float aside = std::max(1.3f * radius_, 0.75f * std::abs(across));
-      const float above_root = (has_client_aside_ ? 1.5f : 0.7f) * radius_;
-      route.add({middle + std::copysign(aside, across), seats_[0].y - above_root});
+      route.add({middle + std::copysign(aside, across), seats_[0].y - 0.7f * radius_});
     } else if (is_low && neck > 0) {
       route.add({middle + neck * across + 0.14f * offset, seats_[0].y + 0.3f * radius_});
     }
@@ -148,8 +151,31 @@ class Panel : Diagram {
     const std::string label = board_.fitting(
         {phrase({name_of_client(client), " ", deposit_text(amount)}), dollars_text(amount)},
         0.47f * box_.width - 1.1f * em_);
-    return draw_flying_envelope(board_, outlets_[client] - Point{0, 0.8f * em_}, label,
-                                color_of(client));
+    const Point at = outlets_[client] - Point{0, 0.8f * em_};
+    if (receipt_of(clusters_, topology_, client).is_gone)
+      return draw_dropped_envelope(board_, at, label);
+    return draw_flying_envelope(board_, at, label, color_of(client));
+  }
+
+  // A burst where the two writes met: between the leaders, or on the peer that first had both.
+  void draw_collision() const {
+    const Clusters::Conflict* conflict = clusters_.last_conflict(topology_);
+    if (!conflict) return;
+    const Point at = topology_ == Topology::multi_leader
+                         ? between(seats_[0], seats_[2], 0.5f)
+                         : seats_[conflict->found_by] - Point{0, 1.42f * radius_};
+    const float size = 0.58f * radius_ * board_.entrance(phrase({"collision ", id_of(topology_)}));
+    if (size < 1) return;
+    Route burst;
+    bool is_tip = true;
+    for (const Point point : ring(16, at, size)) {
+      burst.add(between(at, point, is_tip ? 1 : 0.55f));
+      is_tip = !is_tip;
+    }
+    const bool is_merged =
+        clusters_.rules().policy == distributed::replication::ConflictPolicy::crdt;
+    board_.polygon(burst, {board_.hue(is_merged ? Color::good : Color::bad).fill,
+                           board_.theme().region, 1.5f});
   }
 
   // Returns a lone client's bounds. Two clients are only seated, because they go on top of their wires.
@@ -168,9 +194,7 @@ class Panel : Diagram {
       name = fill(texts::read_count, {{"count", Clusters::reads}});
       quorum = fill(texts::badge_r, {{"r", rules.allows_stale_reads ? 1 : rules.r}});
     }
-    const Anchor at =
-        has_client_aside_ ? inside(inner_, Side::above, 0.45f, Flush::end) : below(title, 0.15f);
-    const Box client = draw_client(board_, at, name);
+    const Box client = draw_client(board_, below(title, 0.15f), name);
     Box outlet = client;
     // The leaderless wires start at their label, so that it covers none of them.
     if (topology_ == Topology::leaderless)
@@ -179,40 +203,61 @@ class Panel : Diagram {
     return client;
   }
 
+  // The water between the two regions' nodes, from this height down.
+  void draw_ocean(float top) const {
+    const float shore = radius_ + 0.1f * em_;
+    const float west = seats_[0].x + shore;
+    const float floor = seats_[1].y + 1.2f * radius_;
+    const Box sea{west, top, seats_[2].x - shore - west, floor - top};
+    board_.box(sea, 0.5f * em_, {water_color()});
+    for (const float share : {0.12f, 0.42f, 0.7f})
+      draw_wave({sea.center().x, top + share * sea.height});
+    if (board_.fits(texts::ocean, sea.width))
+      board_.text(inside(sea, Side::below, 0.15f), texts::ocean);
+  }
+
   // Ben's tag stands in for the name of his own city. Returns its bounds.
   Box draw_cities(const Box& title) {
-    const Point north{box_.center().x, title.bottom() + 0.6f * em_};
-    const Point strait = between(seats_[1], seats_[3], 0.5f);
-    const Point bend{north.x, between(seats_[0], strait, 0.35f).y};
-    const Route ocean{north, bend, strait, strait + (strait - bend).unit() * (0.7f * radius_)};
-    board_.line(ocean.rounded(2 * em_),
-                mixed(board_.theme().board, board_.hue(Color::read).fill, 0.28f), 0.9f * em_);
-
-    const Box shore = box_around(north + Point{0, 0.5f * em_});
+    const Box line{box_.x + plan_.margin / 2, title.bottom() + 0.3f * em_,
+                   box_.width - plan_.margin, 1.6f * em_};
+    draw_ocean(line.bottom() + 0.15f * em_);
     const bool is_in_tokyo = clusters_.world().site == World::Site::tokyo;
-    const float room = box_.width / 2 - 1.3f * em_;
+    const float room = line.width / 2 - 0.2f * em_;
     const Text home = is_in_tokyo ? texts::tokyo : texts::new_york_short;
     const std::string name = fill(texts::ben_in, {{"name", texts::ben}, {"city", home}});
-    const Box ben = draw_tag(
-        board_, beside(shore, is_in_tokyo ? Side::right : Side::left, board_.pick(0.5f, 0.2f)),
-        board_.fitting({name, home}, room), Color::down);
+    const Box ben = draw_tag(board_, inside(line, is_in_tokyo ? Side::right : Side::left, 0),
+                             board_.fitting({name, home}, room - 0.9f * em_), Color::down);
     outlets_[1] = Point{ben.bottom_middle()} + Point{0, 0.2f * em_};
     const Type quiet{.color = board_.theme().text_soft, .is_bold = false};
     const std::string abroad =
         is_in_tokyo ? board_.fitting({texts::new_york, texts::new_york_short, ""}, room, quiet)
                     : board_.fitting({texts::tokyo, ""}, room, quiet);
-    const Anchor far_shore = beside(shore, is_in_tokyo ? Side::left : Side::right, 0.7f);
-    if (board_.is_free(board_.box_at(far_shore, board_.measure(abroad, quiet))))
-      board_.text(far_shore, abroad, quiet);
+    board_.text(inside(line, is_in_tokyo ? Side::left : Side::right, 0.3f), abroad, quiet);
     return ben;
   }
 
   void draw_wires() const {
     if (!is_testing(TrialKind::reads)) draw_copy_wires(!style_.shows_whose);
+    if (topology_ == Topology::multi_leader) draw_between_leaders();
     draw_write_wires();
     for (const NodeId node : World::all) {
       if (clusters_.reads_served(topology_, node) > 0)
         draw_arrow(client_route(0, node), Color::read, clusters_.up(node));
+    }
+  }
+
+  // Two writes that meet head-on, or the acknowledgment that one leader has waited for.
+  void draw_between_leaders() const {
+    const bool has_collision = style_.shows_whose && clusters_.last_conflict(topology_);
+    const bool has_waited = clusters_.rules().leaders_wait && database_.writes().back().confirmed;
+    for (const std::size_t client : {0U, 1U}) {
+      const Route route = node_route(Clusters::leaders[client], Clusters::leaders[1 - client]);
+      if (has_collision) {
+        board_.line({route.at(0), route.at(0.5f)}, board_.theme().board, 2.6f * wire_width(board_));
+        draw_wire_segment(board_, {route.at(0), route.at(0.5f)}, color_of(client));
+      } else if (has_waited && client == 1) {
+        draw_arrow({route.at(0.5f), route.at(1)}, Color::good, true);
+      }
     }
   }
 
@@ -258,19 +303,15 @@ class Panel : Diagram {
   void draw_node(NodeId node) const {
     Server server = server_for(node);
     server.glows = offer_crash(node);
-    if (model_.is_doomed(node) && is_highlighted_)
-      board_.disc(seats_[node] + Point{0, 0.1f * radius_}, 1.24f * radius_,
-                  {0, board_.hue(Color::bad).fill, 0.16f * em_});
-    if (trial_ && trial_->kind != TrialKind::conflicts && !trial_->is_drill()) server.value.clear();
-    draw_server(board_, server);
+    if (trial_ && !is_testing(TrialKind::conflicts)) server.value.clear();
+    draw_token(node, server);
   }
 
   // How many reads the node has served, or a tick if it has the write.
   void draw_node_badge(NodeId node) const {
     if (const int reads = clusters_.reads_served(topology_, node)) draw_read_count(node, reads);
     // A test's result doesn't depend on who has the write by now.
-    const bool is_test = trial_ && !trial_->is_drill();
-    if (is_test || style_.shows_whose || !ledger_.has_tick(node)) return;
+    if (trial_ || style_.shows_whose || !ledger_.has_tick(node)) return;
     draw_badge(board_, Icon::check, seats_[node] + Point{outer_side(node), -1} * (0.76f * radius_),
                std::max(0.45f * em_, 0.33f * radius_), Color::write);
   }
@@ -343,7 +384,7 @@ class Panel : Diagram {
     const TrialResult& result = results[static_cast<std::size_t>(topology_)];
     float share = std::min(1.f, static_cast<float>(result.busiest) / Clusters::reads);
     Color color = Color::read;
-    if (trial_->is_timed()) {
+    if (is_timed(*trial_)) {
       Time longest = has_regions_ ? usual_remote_write : usual_local_write;
       for (const TrialResult& each : results) longest = std::max(longest, each.wait);
       share = static_cast<float>(result.wait) / static_cast<float>(longest);
@@ -357,7 +398,7 @@ class Panel : Diagram {
   void draw_balances(Point at) const {
     std::string words = balances_text(clusters_, topology_);
     if (ledger_.is_unanswered() && ledger_.fate(database_.writes().size()) == DepositFate::kept)
-      words += texts::unknown_balance.view();
+      words += texts::unacknowledged_mark.view();
     board_.text(at, board_.fitting({words, ""}, foot().width));
   }
 
@@ -370,32 +411,29 @@ class Panel : Diagram {
     const bool needs_balances =
         has_small_tokens && !has_bar && !is_blocked && !database_.writes().empty();
     if (needs_balances) draw_balances(cut_top(rest, 1.25f * em_).center());
-    if (!headline.in_full.empty()) {
+    // Where nothing is missing, the total would only repeat the balances.
+    const bool is_repetition = needs_balances && tone == Tone::plain;
+    if (!headline.in_full.empty() && !is_repetition) {
       const Box line = cut_top(rest, 1.2f * em_);
       const Box strip = cut_top(rest, (has_bar || tone != Tone::plain ? 0.65f : 0.1f) * em_);
       if (tone != Tone::plain) {
-        draw_tag(board_, inside(line, Side::above, is_miniature_ ? -0.2f : 0.1f),
+        draw_tag(board_, inside(line, Side::above, 0.1f),
                  board_.fitting({headline.in_full, headline.in_short}, line.width - 0.9f * em_),
                  tone_color(tone), box_.width - 1.2f * em_);
       } else {
         draw_words(line, {headline.in_full, headline.in_short}, {});
-        if (has_bar && !is_miniature_)
-          draw_bar(Box::around(strip.center(), strip.width, 0.45f * em_));
+        if (has_bar) draw_bar(Box::around(strip.center(), strip.width, 0.45f * em_));
       }
     }
-    // Outside a trial, the reason would only repeat the balances.
-    if (needs_balances && !trial_) return;
     draw_words(rest, {reason}, {.color = board_.theme().text_soft, .is_bold = false});
   }
 
-  const std::optional<Trial>& trial_ = model_.trial();
+  const std::optional<TrialKind>& trial_ = model_.trial();
   bool is_highlighted_ = topology_ == model_.topology() && !board_.has_layout(Layout::race);
   bool has_regions_ = is_testing(TrialKind::geography);
   const PanelPlan& plan_;
   Box box_;
   Box inner_ = box_.middle(box_.width, plan_.margin);
-  bool has_client_aside_ = plan_.client == PanelPlan::Client::beside_title;
-  bool is_miniature_ = plan_.client == PanelPlan::Client::hidden;
   Point outlets_[2];  // where each client's wires start
 };
 
