@@ -12,6 +12,7 @@ namespace {
 using namespace tasks;
 
 constexpr int cuts_among_five = 3;
+constexpr Budget rewirings{"cut-*,heal-*", 3};
 
 // The narrator's news, unless that would take the place of a puzzle's rules.
 Status progress(const Attempt& attempt, const SplitBrainScenario& model, const Outcome& outcome) {
@@ -187,6 +188,28 @@ Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
              : progress(attempt, model, outcome);
 }
 
+Status explain_lost_vote(const Outcome& outcome) {
+  if (!outcome.refusal) return lost(texts::rivals_too_few);
+  return lost(texts::rivals_refused, {{"node", node_name(outcome.refusal->voter)}});
+}
+
+// One failed vote ends the attempt, because its higher term could then depose Node 1 for no visible reason.
+Status rivals_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  const Outcome& outcome = model.outcome();
+  if (attempt.count("not-elected") > 0) return explain_lost_vote(outcome);
+  const bool is_spent = attempt.count(rewirings.counts) == rewirings.most;
+  if (!outcome.journal.elected)
+    return is_spent && !outcome.is_voting() ? miss(texts::rivals_spent) : Status{};
+  for (const NodeId rival : {1U, 0U}) {
+    if (!outcome.nodes[rival].lacks_majority) continue;
+    const std::size_t reached = outcome.nodes[rival].reaches.size();
+    if (!is_spent) return note(texts::rivals_elected);
+    return lost(texts::rivals_short, {{"node", node_name(rival)}, {"reached", reached}});
+  }
+  if (outcome.leaders.size() > 1) return note(texts::rivals_both_reach);
+  return won(texts::rivals_result, {{"node", names_of(outcome.shared_nodes())}});
+}
+
 }  // namespace
 
 const tasks::Story& story() {
@@ -249,15 +272,26 @@ const tasks::Story& story() {
                   {.texts = texts::tasks::lose(),
                    .settings = "promotion=fencing&by-hand=true",
                    .controls = "cut-*,write-a,start-timeout,heal",
-                   .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::damage),
+                   .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::copies),
                    .goal = goal<lose_goal>,
                    .solution = "cut-1-2 +700 write-a ... +700 start-timeout ... +2000 heal ...",
                    .budget = {"cut-*", 1},
-                   .depth = 5}},
+                   .depth = 5},
+                  {.texts = texts::tasks::rivals(),
+                   .settings = "promotion=majority&nodes=5&by-hand=true&timeout=30",
+                   .start = "cut-1-2 cut-1-5 cut-2-3 cut-2-4 cut-3-4 cut-3-5 cut-4-5",
+                   .controls = "cut-1-3,cut-1-4,cut-1-5,cut-2-*,heal-1-3,heal-1-4,heal-1-5,heal-2-*,ask-*",
+                   .shows = show(Layout::rivals),
+                   .goal = goal<rivals_goal>,
+                   .solution = "cut-1-4 +700 heal-2-4 +900 ask-2 ... +1200 heal-1-4 ...",
+                   .budget = rewirings,
+                   .depth = 4,
+                   .is_bonus = true}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill = [](Text text,
                  const SplitBrainScenario& model) { return about_example(text, model.settings()); },
+      .authors_example = "balance,withdrawal,deposit",
       .drawn_controls = "heal,resolve-lww,resolve-manual,manual-balance"};
   return story;
 }

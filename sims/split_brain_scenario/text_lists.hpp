@@ -26,6 +26,7 @@ constexpr MessageKind messages[] = {{"write", message_write, MarkKind::write},
 constexpr Named writes[] = {{"A", write_a}, {"B", write_b}};
 constexpr const char* send_ids[] = {"write-a", "write-b"};
 constexpr const char* keep_ids[] = {"resolve-a", "resolve-b"};
+constexpr const char* ask_ids[] = {"ask-1", "ask-2"};
 constexpr Named roles[] = {{"leader", role_leader}, {"replica", role_replica}, {"down", role_down}};
 constexpr Text fates[] = {fate_unsent, fate_under_way, fate_confirmed, fate_refused,
                           fate_unanswered};

@@ -20,9 +20,9 @@ void SplitBrainScenario::record_new_events(Milliseconds) {
   }
   note_roles();
   note_election();
+  note_vote();
   note_countdown();
   note_writes();
-  note_isolation();
   note_recovery();
 }
 
@@ -46,6 +46,7 @@ void SplitBrainScenario::note_roles() {
     } else if (before == Role::leader) {
       mark_node(MarkKind::cut, "stood-down", texts::stood_down, node);
       journal.was_deposed = leaders.empty() && !lacks_majority(node);
+      note_refusal_of(node);
     }
   }
   journal.most_leaders = std::max(journal.most_leaders, leaders.size());
@@ -57,6 +58,7 @@ void SplitBrainScenario::note_election() {
   journal.elected_after = timer();
   journal.elected = protocol_.elected();
   journal.was_deposed = false;
+  run_.stale_leader_refusal.reset();
   run_.countdown.reset();
   mark_node(MarkKind::elected, "elected", texts::was_elected, *journal.elected);
   const Time soon = protocol_.now() + pause_after_election;
@@ -103,9 +105,10 @@ void SplitBrainScenario::note_writes() {
         mark(MarkKind::write, "write-confirmed", words(texts::has_confirmed), lane);
       if (write.fate == Fate::refused)
         mark(MarkKind::lost, "write-refused", words(texts::event_refused), lane);
-      // Without a partition, nothing else tells the reader that a write went missing.
-      if (write.fate == Fate::unanswered && !protocol_.split() &&
-          !protocol_.writes()[write.index].arrived)
+      // A write that ends after the heal is newer news than the heal. One that was stuck has been told.
+      const bool was_stuck =
+          write.fate == Fate::unanswered && protocol_.writes()[write.index].arrived;
+      if (!protocol_.split() && write.fate != Fate::under_way && !was_stuck)
         run_.first_current = std::min(run_.first_current, write.index);
       if (write.fate == Fate::unanswered)
         mark(MarkKind::lost, "write-unanswered", words(texts::event_unanswered), write.client);
@@ -113,16 +116,6 @@ void SplitBrainScenario::note_writes() {
     if (write.lost && !std::exchange(request.is_marked_lost, true))
       mark(MarkKind::lost, "write-lost", words(texts::event_lost));
   }
-}
-
-// Node 1 may yet take over or power the leader off, so this waits until no timer is left.
-void SplitBrainScenario::note_isolation() {
-  const std::vector<NodeId> leaders = protocol_.leaders();
-  if (leaders.size() != 1 || run_.countdown || protocol_.electing()) return;
-  const std::vector<NodeId> side = reach_of(leaders.front());
-  if (2 * side.size() <= settings_.nodes() || has_specified_write_to_come()) return;
-  const auto is_cut_off = [this](NodeId node) { return is_cut({0, node}); };
-  if (std::all_of(side.begin(), side.end(), is_cut_off)) run_.has_left_node_1_out = true;
 }
 
 void SplitBrainScenario::note_recovery() {
@@ -164,6 +157,8 @@ std::vector<MessageKind> SplitBrainScenario::message_kinds() const {
 }
 
 bool SplitBrainScenario::refused(const Message& message) const {
+  if (message.kind == static_cast<int>(LogClusterMessage::Kind::request_vote))
+    return protocol_.leader_of(node_of_lane(message.to)).has_value();
   if (message.kind != static_cast<int>(LogClusterMessage::Kind::write)) return false;
   return protocol_.writes()[latest_write_to(node_of_lane(message.to))].refused;
 }

@@ -1,4 +1,4 @@
-// The settings, the goals' scenes, the passing of time, and the comparison of policies.
+// The settings, the passing of time, and the comparison of policies.
 
 #include "split_brain_scenario/model/model.hpp"
 
@@ -10,12 +10,9 @@ namespace microsims::split_brain {
 
 namespace {
 
-// Node 1 keeps its three replicas, and Node 2 has already lost an election on its own.
-void set_up_rivals(LogCluster& cluster) {
-  for (const NodePair& link : links_among(max_nodes)) {
-    if (link.first != 0 || !is_contested(link)) cluster.cut(link.first, link.second);
-  }
-  while (!cluster.settled()) cluster.advance_to(cluster.next_event());
+// Every setting starts a new run.
+Control& setting(Control& control, Shown place = Shown::never) {
+  return control.shown(place).effect(Effect::resets_scene);
 }
 
 }  // namespace
@@ -36,6 +33,7 @@ void SplitBrainScenario::declare() {
   declare_settings();
   declare_links();
   declare_writes();
+  declare_votes();
   // Reset keeps the model, so that the ten seconds pass in real time only once.
   const auto clear_run = [this] {
     settings_.manual_balance = settings_.account.balance;
@@ -44,13 +42,6 @@ void SplitBrainScenario::declare() {
   controls_.button("clear-run", texts::clear_run, clear_run)
       .shown(Shown::never)
       .when([this] { return !run_.is_fresh; }, texts::nothing_to_clear);
-}
-
-// Every setting starts a new run, and the last goal fixes them all.
-Control& SplitBrainScenario::setting(Control& control, Shown place) const {
-  return control.shown(place)
-      .when([this] { return !run_.has_rivals; }, texts::fixed_by_goal)
-      .effect(Effect::resets_scene);
 }
 
 // An author's own numbers. The balance limits the withdrawal and the manual balance, so it comes first.
@@ -77,10 +68,7 @@ void SplitBrainScenario::declare_settings() {
   for (NodeId node = 1; node < max_nodes; ++node) {
     const std::string label = fill(texts::beside_node_1, {{"node", node_name(node)}});
     Control& side = controls_.toggle(phrase({"beside-", node + 1}), label, settings_.beside[node]);
-    allow_unless(setting(side), [this, node] {
-      if (run_.has_rivals) return texts::fixed_by_goal;
-      return node >= settings_.nodes() ? texts::no_such_node : Text{};
-    });
+    setting(side).when([this, node] { return node < settings_.nodes(); }, texts::no_such_node);
   }
   setting(controls_.toggle("by-hand", texts::by_hand, settings_.by_hand), Shown::in_settings);
 }
@@ -104,17 +92,18 @@ void SplitBrainScenario::start_over(distributed::Generator rng) {
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     if (!protocol_.up(node)) mark_node(MarkKind::heal, "powered-on", texts::powered_on, node);
   }
-  run_ = {.has_rivals = goal() == Goal::rivals,
-          .journal = {.opening_balance = settings_.account.balance}};
+  run_ = {.journal = {.opening_balance = settings_.account.balance}};
   outcome_.reset();
   comparison_.reset();
-  LogCluster cluster = cluster_of(settings_, rng);
-  if (run_.has_rivals) set_up_rivals(cluster);
-  replace(std::move(cluster));
+  replace(cluster_of(settings_, rng));
 }
 
 bool SplitBrainScenario::is_timer_held() const {
-  return settings_.by_hand && protocol_.split() && run_.countdown && !run_.is_timer_started;
+  if (!settings_.by_hand || !protocol_.split() || run_.is_timer_started) return false;
+  // After a called vote, only the old leader's timer may be left, which makes it step down.
+  const std::vector<NodeId> leaders = protocol_.leaders();
+  return run_.countdown || std::any_of(leaders.begin(), leaders.end(),
+                                       [this](NodeId leader) { return lacks_majority(leader); });
 }
 
 Time SplitBrainScenario::next_event_time() const {

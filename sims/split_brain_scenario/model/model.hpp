@@ -10,8 +10,9 @@
 //   healthy ──► partitioned ──► elected ──► conflict ──► resolved
 //        partition         10 s         heal        resolve
 //
-// model.cpp has the settings, the goals' scenes and the passing of time, moves.cpp the reader's moves, clients.cpp what
-// Ann and Ben do, history.cpp what is noted after each step, and outcome.hpp what others may read.
+// model.cpp has the settings and the passing of time, moves.cpp the reader's moves, votes.cpp the elections that the
+// reader calls, clients.cpp what Ann and Ben do, history.cpp what is noted after each step, and outcome.hpp what others
+// may read.
 
 #include <bitset>
 #include <memory>
@@ -39,7 +40,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   explicit SplitBrainScenario(std::uint64_t seed);
 
   const Settings& settings() const { return settings_; }
-  Goal goal() const { return Goal::none; }
   /// Valid until the model changes.
   const Outcome& outcome() const;
   /// How every policy handles the chosen partition, which must have a node on each side.
@@ -52,6 +52,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
   double time_scale() const override;
+  bool is_playing_run() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
@@ -88,11 +89,16 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     bool has_expired = false;
   };
 
+  /// The latest election that the reader has called.
+  struct Call {
+    NodeId candidate;
+    MessageNumber after;  // its messages have higher numbers
+    bool is_open = true;
+  };
+
   /// Everything that belongs to the current cluster. A new policy, size or choice of sides replaces both.
   struct Run {
     bool is_fresh = true;
-    bool has_rivals = false;  // it was set up for Goal::rivals
-    bool has_left_node_1_out = false;
     Journal journal{};
     std::vector<Request> requests{};  // one for each of the cluster's writes()
     std::size_t first_current = 0;    // the first write for which ClientWrite::is_current holds
@@ -100,6 +106,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     std::optional<Countdown> countdown{};          // until its election is won or given up
     NodeId timed_node = 1;                         // of the latest countdown
     bool is_timer_started = false;  // by Partition Network or its own button, in this partition
+    std::optional<Call> call{};
+    std::optional<Refusal> stale_leader_refusal{};  // since the links last changed
 
     // The cluster as the history last told it.
     std::array<Role, max_nodes> roles{Role::leader, Role::replica, Role::replica, Role::replica,
@@ -118,7 +126,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   explicit SplitBrainScenario(distributed::Generator rng);
 
   // model.cpp
-  Control& setting(Control& control, Shown place = Shown::never) const;
   void declare_example();
   void declare_settings();
   static LogCluster cluster_of(const Settings& settings, distributed::Generator rng);
@@ -148,6 +155,15 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void resolve(std::optional<std::int64_t> balance = {});
   void reopen_conflict();
 
+  // votes.cpp
+  void declare_votes();
+  bool awaits_calls() const;
+  Text why_not_ask(NodeId node) const;
+  void ask_for_votes(NodeId node);
+  void note_vote();
+  void note_refusal_of(NodeId stale_leader);
+  void add_vote(Outcome& outcome) const;
+
   // clients.cpp
   NodeId home_of(int client) const;
   NodeId recipient_of(int client) const;
@@ -169,7 +185,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void note_election();
   void note_countdown();
   void note_writes();
-  void note_isolation();
   void note_recovery();
   void mark_node(MarkKind kind, const char* id, Text words, NodeId node);
   std::size_t latest_write_to(NodeId node) const;
@@ -197,7 +212,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
 
   distributed::Generator rng_;
   Settings settings_;
-  Settings settings_before_goal_;  // for the way back from Goal::rivals
   Run run_;
   int specified_partitions_ = 0;                   // only the first counts down in real time
   std::shared_ptr<const Conflict> last_conflict_;  // shared, because checkpoints copy the model

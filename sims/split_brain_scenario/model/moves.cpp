@@ -45,7 +45,7 @@ void SplitBrainScenario::declare_decision() {
         .button(texts::keep_ids[client],
                 fill(texts::keep_write, {{"write", texts::writes[client].label}}),
                 [this, client] { resolve(protocol_.value(home_of(client))); })
-        .shown(Shown::in_scene)
+        .shown(Shown::never)
         .when(undecided, texts::no_conflict);
   }
   controls_.button("choose-again", texts::choose_again, [this] { reopen_conflict(); })
@@ -89,14 +89,12 @@ void SplitBrainScenario::declare_writes() {
 }
 
 Text SplitBrainScenario::why_not_partition() const {
-  if (run_.has_rivals) return texts::fixed_by_goal;
   if (!settings_.sides().splits()) return texts::all_beside_node_1;
   if (protocol_.split()) return texts::is_cut;
   return in_conflict() ? texts::decide_first : Text{};
 }
 
 Text SplitBrainScenario::why_not_heal() const {
-  if (run_.has_rivals) return texts::fixed_by_goal;
   return protocol_.split() ? why_healing_waits() : texts::is_whole;
 }
 
@@ -113,16 +111,17 @@ Text SplitBrainScenario::why_not_cut(NodePair link) const {
 }
 
 Text SplitBrainScenario::why_not_restore(NodePair link) const {
-  if (run_.has_rivals && !is_contested(link)) return texts::fixed_by_goal;
   return is_cut(link) ? why_healing_waits() : texts::link_is_whole;
 }
 
-// More writes can lead to a right balance that lies outside the two specified ones.
+// More writes can lead to balances that lie outside the two specified ones.
 Range SplitBrainScenario::balance_range() const {
   const auto& [balance, withdrawal, deposit] = settings_.account;
-  const auto [least, most] = std::minmax(
-      {balance - withdrawal, balance + deposit, correct_balance(), settings_.manual_balance});
-  return {static_cast<double>(least), static_cast<double>(most), 1};
+  std::vector<std::int64_t> balances{balance - withdrawal, balance + deposit, correct_balance(),
+                                     settings_.manual_balance};
+  for (const NodeId leader : protocol_.contradiction()) balances.push_back(protocol_.value(leader));
+  const auto [least, most] = std::minmax_element(balances.begin(), balances.end());
+  return {static_cast<double>(*least), static_cast<double>(*most), 1};
 }
 
 // Every cut, heal and write starts here.
@@ -160,6 +159,8 @@ void SplitBrainScenario::rewire(const std::vector<NodePair>& cuts) {
 void SplitBrainScenario::set_cuts(const std::vector<NodePair>& cuts) {
   age_writes();
   run_.writes_due = {never, never};
+  if (run_.call && !run_.call->is_open) run_.call.reset();
+  run_.stale_leader_refusal.reset();
   if (cuts.empty()) {
     run_.is_timer_started = false;
     protocol_.heal();
@@ -171,7 +172,6 @@ void SplitBrainScenario::set_cuts(const std::vector<NodePair>& cuts) {
       protocol_.restore(link.first, link.second);
     } else if (!is_cut(link)) {
       protocol_.cut(link.first, link.second);
-      run_.has_left_node_1_out = false;
     }
   }
   run_.journal.is_recovering = true;

@@ -24,6 +24,8 @@ constexpr Text text_of(Promotion policy) {
 std::string money(std::int64_t balance);
 /// "10.0 s". It always has one decimal, so that a running timer keeps its width.
 std::string tenths_text(double seconds);
+/// "12.43 s". Two leaders' writes may be less than a tenth of a second apart.
+std::string timestamp_text(double seconds);
 /// "Nodes 1 and 2"
 std::string names_of(const std::vector<NodeId>& nodes);
 /// "Ann's withdrawal"

@@ -81,6 +81,11 @@ std::vector<NodeId> Outcome::nodes_fenced_by(NodeId leader) const {
                        [&](NodeId id) { return !nodes[id].is_up() && nodes[id].fencer == leader; });
 }
 
+std::vector<NodeId> Outcome::shared_nodes() const {
+  return indexes_where(settings.nodes(),
+                       [this](NodeId id) { return are_linked(0, id) && are_linked(1, id); });
+}
+
 Phase SplitBrainScenario::phase() const {
   if (in_conflict()) return Phase::conflict;
   if (!run_.journal.elected) return protocol_.split() ? Phase::partitioned : Phase::healthy;
@@ -180,6 +185,8 @@ NodeState SplitBrainScenario::node_state(NodeId node,
                   .fencer = fencer_of(node, protocol_)};
   for (const LogClusterEntry& entry : protocol_.log(node))
     state.log.push_back(entry_of(entry, writes));
+  if (!state.log.empty())
+    state.written_at = simulation::to_seconds(protocol_.log(node).back().written_at);
   for (const ClientWrite& write : writes) {
     if (run_.requests[write.index].holders[node] && !holds(node, write.index))
       state.has_rolled_back = true;
@@ -194,6 +201,7 @@ void SplitBrainScenario::add_clients(Outcome& outcome) const {
     const std::int64_t amount = std::abs(settings_.account.change_by(write.client));
     if (write.fate == Fate::confirmed) state.total += amount;
     if (write.lost) state.lost += amount;
+    state.lost_writes += write.lost;
     if (write.is_current) outcome.latest_writer = write.client;
   }
   outcome.awaits_writes = has_specified_write_to_come();
@@ -201,6 +209,8 @@ void SplitBrainScenario::add_clients(Outcome& outcome) const {
     ClientState& state = outcome.clients[client];
     state.target = home_of(client);
     if (!state.write) continue;
+    state.holders = indexes_where(settings_.nodes(),
+                                  [&](NodeId node) { return holds(node, state.write->index); });
     state.fate = fate_seen_by_client(*state.write, record_);
     if (state.fate == Fate::under_way && outcome.has_specified_writes())
       outcome.awaits_writes = true;
@@ -243,8 +253,6 @@ Outcome SplitBrainScenario::read_cluster() const {
   outcome.phase = phase();
   outcome.is_fresh = run_.is_fresh;
   outcome.is_moving = moving();
-  outcome.has_waited = specified_partitions_ > 0;
-  outcome.has_left_node_1_out = run_.has_left_node_1_out;
   if (run_.countdown) outcome.election = is_timer_held() ? Election::held : Election::running;
   outcome.timed_node = run_.timed_node;
   outcome.leaders = protocol_.leaders();
@@ -254,6 +262,7 @@ Outcome SplitBrainScenario::read_cluster() const {
   outcome.result = result();
   for (NodeId node = 0; node < protocol_.size(); ++node)
     outcome.nodes.push_back(node_state(node, outcome.writes));
+  add_vote(outcome);
   add_clients(outcome);
   add_recovery(outcome);
   add_ending(outcome);
@@ -264,7 +273,6 @@ Outcome SplitBrainScenario::read_cluster() const {
 const Outcome& SplitBrainScenario::outcome() const {
   if (!outcome_) outcome_ = read_cluster();
   outcome_->settings.manual_balance = settings_.manual_balance;
-  outcome_->goal = goal();
   outcome_->timer = timer();
   if (run_.journal.elected)
     outcome_->since_election = simulation::to_seconds(protocol_.now() - protocol_.elected_at());

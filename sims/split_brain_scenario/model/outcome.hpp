@@ -32,13 +32,6 @@ using NodePair = std::pair<NodeId, NodeId>;
 std::vector<NodeId> nodes_up_to(NodeId count);
 std::vector<NodePair> links_among(NodeId count);
 
-enum class Goal { none, split, prevent, rivals };
-
-/// In the last goal, Nodes 1 and 2 compete for the other three. Every link but these stays cut.
-constexpr bool is_contested(NodePair link) {
-  return link.first < 2 && link.second >= 2;
-}
-
 /// How Partition Network divides the nodes.
 struct Sides {
   NodeId nodes = 3;
@@ -68,8 +61,8 @@ struct Settings {
   Account account{};
   int timeout = 10;  // seconds without a heartbeat
   std::int64_t manual_balance = account.balance;
-  /// After the reader cuts a link, its timeout waits until they start the timer. During a partition, each client
-  /// writes only when asked, and only once. The puzzles and one step of the story are played this way.
+  /// After the reader cuts a link, its timeout waits until they start the timer, and until then they may call a
+  /// vote. During a partition, each client writes only when asked, and only once.
   bool by_hand = false;
 
   NodeId nodes() const { return size == Size::three ? 3 : 5; }
@@ -106,7 +99,6 @@ constexpr bool is_failure(Fate fate) {
 struct Journal {
   std::int64_t opening_balance = 0;
   std::size_t first_write = 0;      // the index in the cluster's writes() from which they count
-  bool has_changed_policy = false;  // the goal that opened it had to replace the failover policy
 
   bool is_recovering = false;       // from a cut until the nodes agree, or a conflict is resolved
   bool has_timed_out = false;       // some replica's timeout has expired
@@ -116,6 +108,22 @@ struct Journal {
   bool was_deposed = false;  // since that election, a leader with a majority has met a higher term
   Resolution resolution = Resolution::none;
   bool has_kept_a_side = false;  // the resolution chose the balance of one of the leaders
+};
+
+/// An election that the reader has called.
+struct Vote {
+  NodeId candidate;
+  bool is_open;                    ///< requests or votes are in flight
+  bool has_failed;                 ///< it is over, and the candidate doesn't lead
+  std::vector<NodeId> supporters;  ///< the candidate, and the nodes whose votes it has received
+};
+
+/// A node has turned a rival down, because it follows another leader.
+struct Refusal {
+  NodeId voter;
+  NodeId rival;
+  NodeId leader;
+  bool has_deposed = false;  ///< the rival led until then, rather than asking for a vote
 };
 
 struct ClientWrite {
@@ -146,6 +154,7 @@ struct NodeState {
   std::vector<NodeId> reaches{};   // over a working link; it also reaches itself
   std::optional<NodeId> leader{};  // itself if it leads, or else the one whose heartbeats it gets
   bool lacks_majority = false;     // and the policy requires one
+  double written_at = 0;           // the timestamp of its last entry, in seconds
   bool has_rolled_back = false;    // it logged a write, and then gave it up for a new leader's log
   std::optional<NodeId> fencer{};  // the node that is powering it off, or has done so
 
@@ -160,6 +169,8 @@ struct ClientState {
   Fate fate = Fate::unsent;            // as far as it knows, which lags by the reply's latency
   std::int64_t total = 0;              // the dollars that its acknowledged writes have moved
   std::int64_t lost = 0;               // those of them that the balance no longer counts
+  int lost_writes = 0;                 // how many writes that is
+  std::vector<NodeId> holders{};       // the nodes whose logs have its latest write
   /// Whether its node leads during a partition without the other client's acknowledged write.
   bool has_missed = false;
   /// Whether its write has failed, or the loss of its write has left the account short.
@@ -184,12 +195,10 @@ using Comparison = std::array<PolicyResult, policy_count>;
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): a run has only one
 struct Outcome {
   Settings settings;
-  Goal goal = Goal::none;
   Journal journal;
   Phase phase = Phase::healthy;
   bool is_fresh = true;  // no move has been made on this cluster
   bool is_moving = false;
-  bool has_waited = false;  // the reader has sat through the specified timeout, in any run
   std::vector<NodeState> nodes;
   std::array<ClientState, 2> clients;
 
@@ -204,8 +213,8 @@ struct Outcome {
   double since_election = not_yet;  // seconds
   std::vector<NodeId> leaders;
   bool has_fenced_majority = false;  // the leader has powered off more than half of the nodes
-  /// Whether, since the latest cut, a majority has had the only leader, out of Node 1's reach.
-  bool has_left_node_1_out = false;
+  std::optional<Vote> vote;          // until it is over and a link changes
+  std::optional<Refusal> refusal;    // in that vote, or of a stale leader since the links changed
 
   // The writes.
   std::vector<ClientWrite> writes;   // the journal's, in order
@@ -247,9 +256,10 @@ struct Outcome {
   std::vector<NodeId> nodes_in(Role role) const;
   std::vector<NodeId> leaderless_nodes() const;
   std::vector<NodeId> nodes_fenced_by(NodeId leader) const;
+  /// The nodes within reach of both Node 1 and Node 2.
+  std::vector<NodeId> shared_nodes() const;
+  bool is_voting() const { return vote && vote->is_open; }
   bool are_linked(NodeId a, NodeId b) const { return contains(nodes[a].reaches, b); }
-  /// Whether a node is within reach of both Node 1 and Node 2.
-  bool is_shared(NodeId node) const { return are_linked(0, node) && are_linked(1, node); }
   /// Whether one node hears the other's heartbeats, which the protocol doesn't send as messages.
   /// A replica that reaches two leaders hears both, although it follows only the newer one.
   bool has_heartbeat(NodeId from, NodeId to) const {

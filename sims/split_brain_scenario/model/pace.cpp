@@ -6,23 +6,25 @@
 
 namespace microsims::split_brain {
 
-// The second goal is about comparing policies, so none of them makes the reader wait there.
 bool SplitBrainScenario::is_specified_scene() const {
-  return goal() != Goal::prevent && settings_.promotion == Promotion::timeout_only &&
-         has_specified_write_to_come();
+  return settings_.promotion == Promotion::timeout_only && has_specified_write_to_come();
+}
+
+// With no message in flight, what passes is a timeout, during which the reader may act.
+bool SplitBrainScenario::is_playing_run() const {
+  return protocol_.in_flight().empty();
 }
 
 double SplitBrainScenario::time_scale() const {
   if (is_syncing()) return 0.4;
+  if (awaits_calls()) return 1.2;  // each vote matters
   const auto lasting_at_most = [this](double wait) {
     return std::max(settings_.timeout / wait, 1.0);
   };
   const bool is_first_scene = is_specified_scene() && specified_partitions_ == 1;
-  if (is_specified_scene() && !run_.journal.has_timed_out) {
-    if (is_first_scene) return lasting_at_most(10);
-    if (goal() == Goal::split)
-      return lasting_at_most(2.9);  // its hint is to write before the timeout
-  }
+  // Even a later wait leaves the time to write before the timeout.
+  if (is_specified_scene() && !run_.journal.has_timed_out)
+    return lasting_at_most(is_first_scene ? 10 : 2.9);
   const bool is_new_leader =
       protocol_.elected() && protocol_.now() <= protocol_.elected_at() + pause_after_election;
   const bool is_only_waiting =

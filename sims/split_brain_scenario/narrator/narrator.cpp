@@ -21,6 +21,7 @@ enum class Situation {
   // The election.
   timer_not_started,
   no_heartbeats,
+  asking_for_votes,
   deposed_by_term,
 
   // Its result.
@@ -33,6 +34,8 @@ enum class Situation {
   sole_leader,
   stale_leader,
   vote_refused,
+  too_few_votes,
+  stale_leader_refused,
   leader_fenced,
   majority_fenced,
 
@@ -58,13 +61,10 @@ enum class Situation {
   // The ending.
   write_lost,
   both_lost,
+  wrong_total,
   merged_by_hand,
   retries_over,
   whole_again,
-
-  // The last goal.
-  rivals_opening,
-  rivals,
 };
 
 // The latest write. Of the two that follow Partition Network, one that failed is the news. Requires a write.
@@ -97,15 +97,17 @@ Situation situation_of_writes(const Outcome& outcome) {
 Situation situation_before_moves(const Outcome& outcome) {
   if (!outcome.settings.sides().splits()) return Situation::nothing_to_partition;
   if (outcome.settings.sides() != Sides{}) return Situation::new_sides;
-  const bool is_default = outcome.has_policy(Promotion::timeout_only) && outcome.goal == Goal::none;
-  return is_default ? Situation::opening : Situation::new_policy;
+  return outcome.has_policy(Promotion::timeout_only) ? Situation::opening : Situation::new_policy;
 }
 
-// A node that a candidate reaches, but that refused to vote because it hears a leader.
-std::optional<NodeId> loyal_voter(const NodeState& candidate, const Outcome& outcome) {
+// In a called vote, or else of the node that timed out last, if it reaches one that hears a leader.
+std::optional<Refusal> latest_refusal(const Outcome& outcome) {
+  if (outcome.refusal) return outcome.refusal;
+  const NodeState& candidate = outcome.nodes[outcome.timed_node];
   if (!candidate.is_leaderless()) return {};
-  for (const NodeId node : candidate.reaches) {
-    if (outcome.nodes[node].leader) return node;
+  for (const NodeId voter : candidate.reaches) {
+    if (const std::optional<NodeId> leader = outcome.nodes[voter].leader)
+      return Refusal{voter, outcome.timed_node, *leader};
   }
   return {};
 }
@@ -122,8 +124,7 @@ Situation situation_of_leaders(const Outcome& outcome) {
   if (leaders == 0) return Situation::no_leader;
   if (outcome.has_policy(Promotion::majority)) {
     if (leaders > 1) return Situation::stale_leader;
-    return loyal_voter(outcome.nodes[outcome.timed_node], outcome) ? Situation::vote_refused
-                                                                   : Situation::sole_leader;
+    return latest_refusal(outcome) ? Situation::vote_refused : Situation::sole_leader;
   }
   if (leaders > 2) return Situation::many_leaders;
   if (leaders == 2) {
@@ -136,6 +137,10 @@ Situation situation_of_leaders(const Outcome& outcome) {
 }
 
 Situation situation_of_election(const Outcome& outcome) {
+  if (outcome.is_voting()) return Situation::asking_for_votes;
+  if (outcome.refusal)
+    return outcome.refusal->has_deposed ? Situation::stale_leader_refused : Situation::vote_refused;
+  if (outcome.vote && outcome.vote->has_failed) return Situation::too_few_votes;
   if (outcome.election == Election::none) return situation_of_leaders(outcome);
   if (outcome.election == Election::held) return Situation::timer_not_started;
   return outcome.journal.was_deposed ? Situation::deposed_by_term : Situation::no_heartbeats;
@@ -150,6 +155,8 @@ Situation situation_while_split(const Outcome& outcome) {
 }
 
 Situation situation_of_changed_history(const Outcome& outcome) {
+  const bool is_miscounted = outcome.is_resolved() && !outcome.journal.has_kept_a_side;
+  if (is_miscounted && outcome.surplus != 0) return Situation::wrong_total;
   if (outcome.clients[0].lost > 0 && outcome.clients[1].lost > 0) return Situation::both_lost;
   if (outcome.result.lost > 0) return Situation::write_lost;
   if (outcome.journal.resolution == Resolution::manual) return Situation::merged_by_hand;
@@ -168,14 +175,7 @@ Situation situation_while_whole(const Outcome& outcome) {
   return outcome.is_moving ? Situation::catching_up : Situation::whole_again;
 }
 
-Situation situation_of_rivals(const Outcome& outcome) {
-  if (outcome.is_fresh) return Situation::rivals_opening;
-  if (outcome.leaders.size() > 1) return Situation::stale_leader;
-  return outcome.journal.was_deposed ? Situation::deposed_by_term : Situation::rivals;
-}
-
 Situation situation_of_cluster(const Outcome& outcome) {
-  if (outcome.goal == Goal::rivals) return situation_of_rivals(outcome);
   if (outcome.is_fresh) return situation_before_moves(outcome);
   if (outcome.in_conflict()) return Situation::conflict;
   return outcome.is_split ? situation_while_split(outcome) : situation_while_whole(outcome);
@@ -223,12 +223,26 @@ Narration sole_leader_news(const Outcome& outcome) {
   return new_leader_news(lacks_majority ? texts::lost_majority : texts::sole_majority, outcome);
 }
 
-// Requires a loyal voter.
-Narration refusal_news(NodeId candidate, const Outcome& outcome) {
-  const NodeId voter = *loyal_voter(outcome.nodes[candidate], outcome);
-  return plain(fill(texts::vote_refused, {{"first", node_name(candidate)},
-                                          {"node", node_name(voter)},
-                                          {"leader", node_name(*outcome.nodes[voter].leader)}}));
+// Under a majority quorum, the cuts so far also decide whether the leader can commit.
+Narration held_timer_news(const Outcome& outcome) {
+  const bool has_quorum_news =
+      outcome.has_policy(Promotion::majority) && outcome.leaders.size() == 1;
+  return plain(joined(has_quorum_news ? sole_leader_news(outcome).status.news : "",
+                      fill(texts::cut_waiting, {{"nodes", names_of(outcome.leaderless_nodes())}})));
+}
+
+// Requires a refusal.
+Narration refusal_news(Text sentence, const Outcome& outcome) {
+  const Refusal refusal = *latest_refusal(outcome);
+  return plain(fill(sentence, {{"first", node_name(refusal.rival)},
+                               {"node", node_name(refusal.voter)},
+                               {"leader", node_name(refusal.leader)}}));
+}
+
+std::string about_vote(Text sentence, const Outcome& outcome) {
+  return fill(sentence, {{"node", node_name(outcome.vote->candidate)},
+                         {"count", outcome.vote->supporters.size()},
+                         {"needed", outcome.nodes.size() / 2 + 1}});
 }
 
 // The highest node that lost the leader defers to the highest node that it reaches.
@@ -256,13 +270,16 @@ Narration write_news(Text sentence, const Outcome& outcome) {
 // A listener hears the two balances, which the status line leaves to the picture.
 Narration conflict_news(const Outcome& outcome) {
   const auto& [ann, ben] = outcome.clients;
-  const std::string status =
+  std::string status =
       fill(texts::ben_wrote_last, {{"balance", money(outcome.journal.opening_balance)},
                                    {"ann", texts::ann},
                                    {"out", money(ann.total)},
                                    {"ben", texts::ben},
                                    {"in", money(ben.total)},
                                    {"client", texts::people[outcome.last_writer]}});
+  // A write that the heal overtook is in neither total.
+  if (outcome.latest_writer && is_failure(outcome.writes.back().fate))
+    status = joined(status, fill(texts::came_too_late, {{"write", outcome.writes.back().name}}));
   return {.status = {status}, .spoken = joined(about_conflict(outcome), status)};
 }
 
@@ -280,19 +297,6 @@ Narration agreement_news(const Outcome& outcome) {
                                                 {"balance", money(outcome.stored_balance)}})));
 }
 
-Narration rivals_news(const Outcome& outcome) {
-  for (const NodeId rival : {0U, 1U}) {
-    const NodeState& node = outcome.nodes[rival];
-    if (!node.lacks_majority && loyal_voter(node, outcome)) return refusal_news(rival, outcome);
-  }
-  if (outcome.leaders.empty()) return plain(texts::none_leads);
-  const std::string reach = fill(
-      texts::rivals_reach,
-      {{"first", outcome.nodes[0].reaches.size()}, {"second", outcome.nodes[1].reaches.size()}});
-  return plain(
-      joined(reach, fill(texts::who_leads, {{"nodes", names_of(outcome.leaders)}, {"count", 1}})));
-}
-
 Narration words_for(Situation situation, const Outcome& outcome) {
   switch (situation) {
     case Situation::opening:
@@ -307,9 +311,11 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return plain(texts::all_beside_node_1);
 
     case Situation::timer_not_started:
-      return plain(fill(texts::cut_waiting, {{"nodes", names_of(outcome.leaderless_nodes())}}));
+      return held_timer_news(outcome);
     case Situation::no_heartbeats:
       return countdown(outcome);
+    case Situation::asking_for_votes:
+      return pending(about_vote(texts::is_asking, outcome));
     case Situation::deposed_by_term:
       return plain(texts::deposed_by_term);
 
@@ -332,7 +338,11 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::stale_leader:
       return new_leader_news(texts::stale_leader, outcome);
     case Situation::vote_refused:
-      return refusal_news(outcome.timed_node, outcome);
+      return refusal_news(texts::vote_refused, outcome);
+    case Situation::too_few_votes:
+      return plain(about_vote(texts::too_few_votes, outcome));
+    case Situation::stale_leader_refused:
+      return refusal_news(texts::stale_leader_refused, outcome);
     case Situation::leader_fenced:
       return new_leader_news(texts::one_leads, outcome);
     case Situation::majority_fenced:
@@ -375,18 +385,15 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::write_lost:
       return loss_news(outcome);
     case Situation::both_lost:
-      return plain(joined(texts::both_lost, about_cost(outcome)));
+      return plain(joined(about_example(texts::both_lost, outcome.settings), about_cost(outcome)));
+    case Situation::wrong_total:
+      return plain(joined(texts::wrong_total, about_cost(outcome)));
     case Situation::merged_by_hand:
       return plain(fill(texts::added_by_hand, {{"balance", money(outcome.stored_balance)}}));
     case Situation::retries_over:
       return plain(about_retries(outcome));
     case Situation::whole_again:
       return agreement_news(outcome);
-
-    case Situation::rivals_opening:
-      return plain(texts::rivals_opening);
-    case Situation::rivals:
-      return rivals_news(outcome);
   }
   return {};
 }

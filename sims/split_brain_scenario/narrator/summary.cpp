@@ -100,7 +100,10 @@ std::string about_cost(const Outcome& outcome) {
 
 std::string about_retries(const Outcome& outcome) {
   const auto& [ann, ben] = outcome.clients;
-  if (ann.has_failed() || ben.has_failed()) return texts::retry_failed;
+  for (const int client : {0, 1}) {
+    if (outcome.clients[client].has_retried() && outcome.clients[client].has_failed())
+      return fill(texts::retry_failed, {{"client", texts::people[client]}});
+  }
   const std::string balance = money(outcome.stored_balance);
   if (ann.has_retried() && ben.has_retried())
     return fill(texts::both_retried,

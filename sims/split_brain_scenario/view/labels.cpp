@@ -4,12 +4,15 @@ namespace microsims::split_brain {
 
 namespace {
 
+std::string about_reach(Text words, NodeId node, const Outcome& outcome) {
+  return fill(words,
+              {{"count", outcome.nodes[node].reaches.size()}, {"nodes", outcome.nodes.size()}});
+}
+
 Reason share_of(NodeId node, const Outcome& outcome) {
-  const NodeState& state = outcome.nodes[node];
-  Text words = state.lacks_majority ? texts::why_minority : texts::why_majority;
-  if (outcome.goal == Goal::rivals) words = texts::why_reaches;
-  return {fill(words, {{"count", state.reaches.size()}, {"nodes", outcome.nodes.size()}}),
-          state.lacks_majority ? Tone::bad : Tone::good};
+  if (outcome.nodes[node].lacks_majority)
+    return {about_reach(texts::why_minority, node, outcome), Tone::bad};
+  return {about_reach(texts::why_majority, node, outcome), Tone::good};
 }
 
 Reason reason_under_majority(NodeId node, const Outcome& outcome) {
@@ -25,7 +28,15 @@ Reason reason_for_loss(NodeId node, const Outcome& outcome) {
   const ClientState& client = outcome.clients[node == 0 ? 0 : 1];
   if (client.lost == 0 || client.write->at != node) return {};
   if (outcome.journal.resolution == Resolution::manual) return {};
-  return {outcome.is_resolved() ? texts::why_discarded : texts::why_rolled_back, Tone::bad};
+  if (!outcome.is_resolved()) return {texts::why_rolled_back, Tone::bad};
+  return {fill(texts::why_discarded, {{"count", client.lost_writes}}), Tone::bad};
+}
+
+// What last-write-wins will compare.
+Reason timestamp_of(NodeId node, const Outcome& outcome) {
+  const NodeState& state = outcome.nodes[node];
+  if (!state.leads() || state.log.empty()) return {};
+  return {fill(texts::why_written_at, {{"time", timestamp_text(state.written_at)}})};
 }
 
 Reason reason_for_leader(NodeId node, const Outcome& outcome, Wording wording) {
@@ -57,12 +68,23 @@ Reason reason_while_split(NodeId node, const Outcome& outcome, Wording wording) 
 }  // namespace
 
 Reason reason_for(NodeId node, const Outcome& outcome, Wording wording) {
-  if (outcome.goal == Goal::rivals) return node < 2 ? share_of(node, outcome) : Reason{};
+  if (outcome.in_conflict()) return timestamp_of(node, outcome);
   // The story has moved on to the writes.
   if (wording == Wording::story && outcome.has_diverged) return {};
   if (outcome.nodes[node].has_rolled_back) return {texts::why_rolled_back, Tone::bad};
   return outcome.is_split ? reason_while_split(node, outcome, wording)
                           : reason_for_loss(node, outcome);
+}
+
+Reason standing_of(NodeId rival, const Outcome& outcome) {
+  if (outcome.nodes[rival].leads()) return share_of(rival, outcome);
+  if (outcome.refusal && outcome.refusal->has_deposed && outcome.refusal->rival == rival)
+    return {texts::why_stepped_down, Tone::bad};
+  if (!outcome.vote || outcome.vote->candidate != rival)
+    return {about_reach(texts::why_reaches, rival, outcome)};
+  return {fill(texts::why_votes, {{"count", outcome.vote->supporters.size()},
+                                  {"needed", outcome.nodes.size() / 2 + 1}}),
+          outcome.vote->has_failed ? Tone::bad : Tone::plain};
 }
 
 Reason audit_of(const Outcome& outcome) {

@@ -15,6 +15,8 @@ enum class Wording { specified, story };
 
 /// Why a node is in its present state. Empty if that needs no saying.
 Reason reason_for(NodeId node, const Outcome& outcome, Wording wording);
+/// How a rival for the lead stands under a majority quorum.
+Reason standing_of(NodeId rival, const Outcome& outcome);
 /// Whether the stored balance is the correct one. Requires Outcome::is_over.
 Reason audit_of(const Outcome& outcome);
 

@@ -45,6 +45,7 @@ struct Plan {
   Spot verdict{}, banner{}, prompt{}, receipt{}, choose_again{}, log{};
   float log_width = 204;
   std::size_t log_entries = 3;
+  Side copy_side = Side::below;  // where Node 1 shows its copy of a write
   ClientPlan client{};
   bool prompt_covers_clients = false;
   bool timer_covers_label = false;  // Node 2's
@@ -55,8 +56,8 @@ struct Plan {
 struct Plans {
   Plan three, five;          // the cluster alone
   Plan bank;                 // the story's Ann and Ben
+  Plan rivals;               // two rivals, with their three voters between them
   Plan figure, five_figure;  // the Simulation view
-  Plan rivals;               // its last goal
   Plan merging = figure;     // the same, from the leaders' sync on
   Plan five_merging = five_figure;
 };
@@ -76,14 +77,18 @@ constexpr Plans wide_plans{
              .label_x = 370, .label_width = 230, .low_label_width = 230,
              .timer = {840, 226}, .banner = {500, 40}, .prompt = {360, 286},
              .receipt = {396, 316}, .choose_again = {764, 508}, .log = {134, 80},
+             .copy_side = Side::left,
              .client = {.feet = {104, 530}, .height = {166, 166}, .bubble_width = 120,
                         .wire_start = {160, 424}, .wire_bend = {210, 330},
                         .reply = {218, 376}, .reply_width = 160}},
+    .rivals = {.node_1 = {140, {276, 372}}, .node_3 = {500, {92, 124}}, .node_4 = {500, {276, 372}},
+               .node_5 = {500, {460, 620}}, .radius = {54, 64},
+               .label_x = 0, .label_width = 0, .low_label_width = 0, .legend = {40, {40, 44}}},
     .figure = {.node_1 = {356, {178, 206}}, .node_3 = {644, {424, 600}}, .radius = {64, 82},
                .label_x = 362, .label_width = 226, .low_label_width = 230,
                .timer = {860, {168, 212}}, .timer_width = 170, .banner = {500, 42},
                .prompt = {352, {286, 440}}, .receipt = {400, {316, 470}},
-               .choose_again = {654, {526, 722}}, .log = {126, {20, 30}},
+               .choose_again = {400, {534, 712}}, .log = {126, {20, 30}},
                .log_width = 196, .client = wide_clients},
     .five_figure = {.node_1 = {400, {146, 176}}, .node_3 = {664, {324, 430}},
                     .node_4 = {500, {436, 620}}, .radius = {48, 60},
@@ -91,11 +96,7 @@ constexpr Plans wide_plans{
                     .timer = {860, {168, 212}}, .timer_width = 170, .legend = {210, {528, 724}},
                     .banner = {500, 40}, .prompt = {144, {286, 440}}, .receipt = {140, {286, 440}},
                     .choose_again = {850, {480, 640}}, .log = {126, {20, 30}},
-                    .log_width = 196, .client = wide_clients, .prompt_covers_clients = true},
-    .rivals = {.node_1 = {150, {276, 372}}, .node_3 = {500, {96, 124}}, .node_4 = {500, {276, 372}},
-               .node_5 = {500, {456, 620}}, .radius = {54, 64},
-               .label_x = 130, .label_width = 240, .low_label_width = 0,
-               .timer = {830, {40, 70}}, .legend = {40, {516, 712}}}};
+                    .log_width = 196, .client = wide_clients, .prompt_covers_clients = true}};
 
 constexpr ClientPlan narrow_clients{
     .feet = {28, {60, 92}}, .height = {50, 78}, .is_bust = true,
@@ -117,6 +118,9 @@ constexpr Plans narrow_plans{
                         .bubble_side = Side::right, .bubble_width = 80,
                         .wire_start = {22, 320}, .wire_bend = {22, 106}, .reply = {22, 210}},
              .prompt_covers_clients = true, .timer_covers_label = true},
+    .rivals = {.node_1 = {52, {196, 270}}, .node_3 = {195, {56, 76}}, .node_4 = {195, {196, 270}},
+               .node_5 = {195, {336, 464}}, .radius = {33, 35},
+               .label_x = 0, .label_width = 0, .low_label_width = 0, .legend = {12, {20, 20}}},
     .figure = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
                .label_x = 110, .label_width = 154, .low_label_width = 150, .lowest_label = Side::left,
                .timer = {314, {150, 186}}, .idle_timer = {82, {324, 440}}, .timer_width = 88,
@@ -128,10 +132,6 @@ constexpr Plans narrow_plans{
                     .label_x = 110, .label_width = 154, .low_label_width = 100, .lowest_label = Side::left,
                     .timer = {310, {346, 476}}, .timer_width = 88, .legend = {14, {390, 536}},
                     .client = narrow_clients},
-    .rivals = {.node_1 = {52, {196, 270}}, .node_3 = {195, {56, 76}}, .node_4 = {195, {196, 270}},
-               .node_5 = {195, {336, 464}}, .radius = {33, 35},
-               .label_x = 46, .label_width = 80, .low_label_width = 0,
-               .timer = {300, {24, 40}}, .timer_width = 110, .legend = {12, {386, 532}}},
     .merging = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
                 .label_x = 110, .label_width = 210, .low_label_width = 150, .lowest_label = Side::left,
                 .legend = {16, {388, 532}}, .banner = {195, {91, 112}}, .prompt = {88, {241, 350}},

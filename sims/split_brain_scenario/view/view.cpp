@@ -9,6 +9,7 @@
 #include "split_brain_scenario/staging.hpp"
 #include "split_brain_scenario/view/labels.hpp"
 #include "split_brain_scenario/view/plan.hpp"
+#include "split_brain_scenario/view/rivals.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims::split_brain {
@@ -26,12 +27,11 @@ constexpr Text amounts[] = {texts::amount_out, texts::amount_in};
 constexpr Text receipts[] = {texts::ann_withdrew, texts::ben_deposited};
 constexpr Text claims[] = {texts::ann_claims, texts::ben_claims};
 constexpr Text complaints[] = {texts::ann_complains, texts::ben_complains};
-constexpr Color side_colors[] = {Color::peer, Color::conflict};
 
 const Plan& plan_for(const Board& board, const Outcome& outcome) {
   const Plans& plans = board.pick(wide_plans, narrow_plans);
-  if (outcome.goal == Goal::rivals) return plans.rivals;
   const bool five = outcome.nodes.size() > 3;
+  if (five && board.has_layout(Layout::rivals) && !outcome.in_conflict()) return plans.rivals;
   const bool is_merging = outcome.is_syncing || outcome.is_resolved();
   // Only a script can cause a conflict in a task without clients.
   if (board.has_layout(Layout::nodes) && !outcome.in_conflict())
@@ -49,12 +49,13 @@ struct Picture {
   const Plan& plan = plan_for(board, outcome);
   const float em = board.em(), radius = board.stretch(plan.radius);
   const Account& account = outcome.settings.account;
-  const bool has_rivals = outcome.goal == Goal::rivals;
+  const bool has_rivals = &plan == &board.pick(wide_plans, narrow_plans).rivals;
   const bool is_bare = has_rivals || board.has_layout(Layout::nodes);
   const bool five = outcome.nodes.size() > 3;
   const bool is_figure = board.has_layout(Layout::specified);
   const Wording wording = is_figure ? Wording::specified : Wording::story;
   const bool shows_damage = board.shows(Part::damage);
+  const bool shows_copies = board.shows(Part::copies);
   const bool has_receipt =
       plan.receipt && ((is_figure && outcome.has_failed_safely) || outcome.has_changed_history ||
                        (shows_damage && outcome.has_diverged));
@@ -63,22 +64,29 @@ struct Picture {
   const bool has_verdict =
       plan.verdict && outcome.is_split && outcome.journal.elected && outcome.nodes[0].is_up();
 
+  mutable std::optional<Point> network_label{};
+
   void draw() const {
     draw_partition();
-    if (has_rivals) draw_sides();
+    if (has_rivals) draw_sides(board, outcome, seats());
     for (const auto& [a, b] : links_among(outcome.settings.nodes())) draw_link_between(a, b);
     const bool has_room = !has_receipt || (is_figure && !five && !plan.legend);
     if (has_room) label_heartbeats();
     for (const int client : {0, 1}) draw_writer(client);
     for (const NodeId node : outcome.all_nodes()) draw_node(node);
     for (const int client : {0, 1}) draw_log_of(client);
-    draw_countdown();
+    if (has_rivals) {
+      draw_contest(board, outcome, seats());
+    } else {
+      draw_countdown();
+    }
     if (board.shows(Part::heal_chip)) draw_heal_chip();
     if (has_verdict) draw_verdict();
     if (has_receipt) draw_receipt();
     if (outcome.in_conflict()) draw_prompt();
     if (plan.choose_again && outcome.is_resolved())
       draw_chip(board, at(plan.choose_again), {texts::choose_again, {{"choose-again", {}}}});
+    if (network_label) label_separate_network(*network_label);
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }
 
@@ -92,6 +100,7 @@ struct Picture {
     return {board.canvas().tween(phrase({"x", node}), seat.x),
             board.canvas().tween(phrase({"y", node}), seat.y)};
   }
+  Seats seats() const { return {{at(0), at(1), at(2), at(3), at(4)}, radius}; }
   bool shows(int client) const {
     return plan.client.feet && board.shows(client == 0 ? Part::client_a : Part::client_b) &&
            !(plan.prompt_covers_clients && (outcome.is_syncing || (five && has_receipt)));
@@ -134,26 +143,17 @@ struct Picture {
   bool has_heartbeat(NodeId a, NodeId b) const {
     return outcome.has_heartbeat(a, b) || outcome.has_heartbeat(b, a);
   }
+  bool has_refusal(NodeId rival, NodeId voter) const {
+    return outcome.refusal && outcome.refusal->rival == rival && outcome.refusal->voter == voter;
+  }
+  Color flow_between(NodeId a, NodeId b) const {
+    if (has_refusal(a, b)) return Color::bad;
+    return has_heartbeat(a, b) ? Color::good : Color::idle;
+  }
   // A figure hides hanging chips, but a run that waits for this one would then look stuck.
   void offer(const Box& owner, const Chip& chip, Side side) const {
     if (!is_figure) return hang_chips(board, owner, {{chip}, side});
     draw_chip(board, beside(owner, side), chip);
-  }
-
-  // Each rival's side is a band over its working links, so a node that they share has both colors.
-  void draw_sides() const {
-    for (const NodeId rival : {0U, 1U}) {
-      const ImU32 edge = board.hue(side_colors[rival]).fill;
-      draw_band(rival, edge, 0);
-      draw_band(rival, mixed(board.theme().board, edge, 0.25f), 0.15f * em);
-    }
-  }
-  void draw_band(NodeId rival, ImU32 color, float inset) const {
-    for (const NodeId node : outcome.nodes[rival].reaches) {
-      const float ring = rival == 0 && outcome.is_shared(node) ? 1.55f : 1.3f;
-      board.disc(at(node) + Point{0, 0.12f * radius}, ring * radius - inset, {color});
-      if (node != rival) board.line(Route{at(rival), at(node)}, color, radius - 2 * inset);
-    }
   }
 
   Anchor above_top_node(NodeId node, float rise) const {
@@ -200,13 +200,14 @@ struct Picture {
                          about_link(is_cut ? texts::heal_link : texts::cut_link, {a, b})};
     if (is_cut && outcome.cuts.size() == 1 && !is_offered(toggle.command.id))
       toggle.command.id = "heal";
-    const Route route = outcome.has_heartbeat(b, a) ? link_route(b, a) : link_route(a, b);
-    const Route shown = has_heartbeat(a, b) ? above_rim(route) : route;
+    const bool flows_back = outcome.has_heartbeat(b, a) || has_refusal(a, b);
+    const Route route = flows_back ? link_route(b, a) : link_route(a, b);
+    const Route shown = flow_between(a, b) == Color::idle ? route : above_rim(route);
     // A puzzle counts its cuts, so it offers no way to heal one.
     const Text why_inert =
         is_cut && !is_figure && is_offered("start-timeout") ? texts::undo_to_heal : Text{};
     draw_link(board, {shown, is_cut, toggle, 0.5f * route.length() / shown.length(),
-                      has_heartbeat(a, b) ? Color::good : Color::idle, why_inert});
+                      flow_between(a, b), why_inert});
     const NodePair rivals{outcome.clients[0].target, outcome.clients[1].target};
     if (outcome.in_conflict() && rivals == NodePair{a, b}) {
       // The middle of the diagonal is too close to the prompt.
@@ -263,15 +264,38 @@ struct Picture {
         .glows = outcome.journal.elected == node && flash < 1 && !is_between_flashes};
     const Box token = draw_server(board, server);
     if (is_figure) board.explain_inert(token, texts::node_is_inert);
-    if (has_rivals && outcome.is_shared(node))
-      draw_tag(board, below(token, 0.1f), texts::shared_node, Color::conflict);
+    if (has_rivals) return;  // the contest has its own labels
     if (const auto by = outcome.nodes[node].fencer) draw_power_cut(*by, node);
+    if (shows_copies) draw_copy(node, token);
+    if (const Reason why = reason_at(node); !why.words.empty()) draw_reason(node, token, why);
+  }
+
+  Reason reason_at(NodeId node) const {
     const int client = node == 0 ? 0 : 1;
-    const Reason why =
-        shows_damage && node == outcome.clients[client].target && outcome.clients[client].has_missed
-            ? Reason{about_client(texts::missed_write, 1 - client, account), Tone::bad}
-            : reason_for(node, outcome, wording);
-    if (!why.words.empty()) draw_reason(node, token, why);
+    if (shows_damage && node == outcome.clients[client].target &&
+        outcome.clients[client].has_missed)
+      return {about_client(texts::missed_write, 1 - client, account), Tone::bad};
+    if (!shows_copies || !outcome.nodes[node].is_up()) return reason_for(node, outcome, wording);
+    // Its copy says the rest.
+    if (node == 0 && outcome.nodes[0].leads()) return {texts::why_acknowledges_first};
+    if (outcome.journal.elected != node) return {};
+    const bool has_missed = outcome.clients[0].total > 0 && outcome.nodes[node].log.empty();
+    return has_missed ? Reason{texts::why_took_over_without, Tone::bad}
+                      : Reason{texts::why_took_over};
+  }
+
+  void draw_copy(NodeId node, const Box& token) const {
+    Tile tile{.words = texts::has_no_copy, .is_solid = false};
+    if (contains(outcome.clients[0].holders, node)) {
+      tile = {about_client(texts::has_copy, 0, account), Color::write};
+    } else if (outcome.nodes[node].has_rolled_back) {
+      tile = {.words = texts::why_rolled_back, .color = Color::bad, .is_solid = false};
+    }
+    const Point size = board.measure(tile.words) + Point{0.8f, 0.5f} * em;
+    const Side side = node == 0 ? plan.copy_side : side_of(1)(plan.copy_side);
+    const Box box = board.box_at(beside(token, side, 0.2f), size);
+    board.box(box, 5, {board.theme().region});  // hides the link behind an empty place
+    draw_tile(board, box, tile);
   }
 
   void draw_reason(NodeId node, const Box& token, const Reason& why) const {
@@ -294,8 +318,6 @@ struct Picture {
 
   // A power cut takes a separate network, so its wire bends around the link, away from the nodes.
   void draw_power_cut(NodeId by, NodeId node) const {
-    // Only the story introduces that network. In the figure, the wire leaves with its envelope.
-    if (is_figure && !outcome.nodes[node].is_up()) return;
     const Point from = at(by), to = at(node), middle = between(from, to, 0.5f);
     const Point side = (to - from).unit().normal() * (3.6f * em);
     const Point hub = between(at(0), between(at(1), at(2), 0.5f), 0.66f);
@@ -305,23 +327,33 @@ struct Picture {
     draw_wire(board, above_rim(Route{from, bend, to}.trimmed(radius, radius + 4)), Color::conflict);
     if (outcome.nodes[node].is_up())
       draw_flying_envelope(board, bend, texts::power_off, Color::conflict);
+    else if (is_figure)
+      network_label = bend;
+  }
+
+  // The story's sentences name that network, but the figure's status line may have moved on.
+  void label_separate_network(Point bend) const {
+    const Type type{.color = board.hue(Color::conflict).text, .width = 5.5f * em};
+    const Box spot = Box::around(bend, 0, 0);
+    for (const Anchor& where : {above(spot, 0), Anchor{bend}, left_of(spot), below(spot)}) {
+      if (draw_if_free(board, where, texts::separate_network, type)) return;
+    }
   }
 
   std::string timer_label() const {
     // The reader has seen only Node 2's timer so far, so any other node's timer needs a name.
     const NodeId node = outcome.timed_node;
-    if (is_figure && (node != 1 || has_rivals))
+    if (is_figure && node != 1)
       return fill(texts::timer_of, {{"node", node_name(node)}});
     return outcome.is_timer_full() ? texts::timed_out : texts::no_heartbeat;
   }
 
   // Once it has run out, it gives way to the story's people and to the figure's writes.
   bool shows_countdown() const {
-    if (has_rivals && outcome.nodes[outcome.timed_node].lacks_majority) return false;  // can't win
     if (outcome.is_electing()) return true;
     if (!outcome.is_split || outcome.election == Election::held || !outcome.is_timer_full())
       return false;
-    if (is_bare) return !has_rivals;
+    if (is_bare) return true;
     return is_figure && !five && !plan.has_low_logs && outcome.writes.empty();
   }
 
@@ -344,13 +376,23 @@ struct Picture {
     }
   }
 
+  // On the narrow board, an entry has no room for a second line. Both logs use the same wording.
+  bool names_writes() const {
+    if (!is_figure) return false;
+    const auto fits = [this](const LogEntry& entry) {
+      return !entry.client ||
+             board.fits(brief_entry(entry.name, entry.balance), plan.log_width - 0.9f * em);
+    };
+    return std::all_of(outcome.nodes.begin(), outcome.nodes.end(), [&fits](const NodeState& node) {
+      const std::size_t shown = std::min<std::size_t>(node.log.size(), 3);
+      return std::all_of(node.log.end() - static_cast<std::ptrdiff_t>(shown), node.log.end(), fits);
+    });
+  }
+
   std::string logged_write(const LogEntry& entry) const {
     if (!entry.is_committed)
       return fill(texts::uncommitted_entry, {{"balance", money(entry.balance)}});
-    std::string named = brief_entry(entry.name, entry.balance);
-    // On the narrow board, an entry has no room for a second line.
-    const bool fits = board.fits(named, plan.log_width - 0.9f * em);
-    if (!entry.client || (is_figure && fits)) return named;
+    if (!entry.client || names_writes()) return brief_entry(entry.name, entry.balance);
     return brief_entry(texts::people[*entry.client], entry.balance);
   }
 
@@ -360,7 +402,7 @@ struct Picture {
   }
 
   void draw_log_of(int client) const {
-    if (!plan.log) return;
+    if (!plan.log || shows_copies) return;
     if (!is_figure && has_statement) return;  // the final statement replaces the logs
     const NodeId node = outcome.clients[client].target;
     Log log{.top = side_of(client)(at(plan.log)),
@@ -494,7 +536,8 @@ struct Picture {
     const std::string request =
         fill(texts::write_request, {{"write", write->name}, {"balance", money(write->balance)}});
     const Box bubble = draw_speech(client, person, is_figure ? request : remark_of(client));
-    if (fate == Fate::under_way || outcome.is_syncing) return;
+    // While the leaders sync, only a write that the heal overtook is news.
+    if (fate == Fate::under_way || (outcome.is_syncing && !is_failure(fate))) return;
     draw_reply(client, plan.client.reply ? side(at(plan.client.reply)) : above(bubble, 0.2f));
   }
 
@@ -552,12 +595,15 @@ struct Picture {
                tone_color(audit.tone));
   }
 
-  // Ten presses go from one client's balance to the other's, and none skips the right one.
+  // The stops are a round amount apart and include the right balance, so no short step gives it away.
   double balance_step() const {
-    const std::int64_t step =
-        std::max<std::int64_t>((account.withdrawal + account.deposit) / 10, 1);
+    const Range range = board.model().controls().find("manual-balance")->range();
+    std::int64_t step = 1;
+    for (const std::int64_t round : {2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500}) {
+      if (static_cast<double>(7 * round) <= range.max - range.min) step = round;
+    }
     const std::int64_t error = std::abs(outcome.settings.manual_balance - outcome.correct_balance);
-    return static_cast<double>(error > 0 ? std::min(step, error) : step);
+    return static_cast<double>(error % step == 0 ? step : error % step);
   }
 
   void draw_prompt() const {
@@ -569,33 +615,27 @@ struct Picture {
                    board.shrunk_to_fit(texts::which_wins, 2 * plan.prompt.x - em, {Size::subhead}));
     const std::string either = fill(texts::either, {{"first", money(outcome.node_of(0).balance)},
                                                     {"second", money(outcome.node_of(1).balance)}});
-    const Box values = board.box_at(below(question, 0), board.measure(either, {Size::heading}));
-    if (!asks_balance) draw_text(board, values.center(), either, Color::bad, {Size::heading});
-    const Box newest = draw_chip(board, below(values, asks_balance ? 0.7f : 0.4f),
-                                 {texts::last_write_wins, {{"resolve-lww", {}}}});
+    const Size size = board.shrunk_to_fit(either, 2 * plan.prompt.x - em, {Size::heading}).size;
+    const Box values = draw_text(board, below(question, 0), either, Color::bad, {size});
+    const Box newest =
+        draw_chip(board, below(values), {texts::last_write_wins, {{"resolve-lww", {}}}});
     const touch::Action save{{"resolve-manual", {}}};
     if (!asks_balance && board.offers(save.command)) {
       asks_balance = draw_asking_chip(board, below(newest, 0.7f), {texts::manual_resolution, save});
       return;
     }
+    draw_balance_stepper(below(newest, 0.9f), save);
+  }
+
+  void draw_balance_stepper(const Anchor& where, const touch::Action& save) const {
     const std::string balance = money(outcome.settings.manual_balance);
-    const Box stepper = below(newest, 1.9f).box_for({3.6f * em, 1.9f * em}, em);
-    if (draw_stepper(board, stepper.center(), "manual-balance", Color::idle, stepper.width,
-                     balance_step())) {
-      draw_note(board, above(stepper, 0.2f), texts::choose_balance);
+    // The widest balance sets the gap, so that the keys stay under the pointer.
+    const double most = board.model().controls().find("manual-balance")->range().max;
+    const float gap = board.measure(money(std::llround(most)), {Size::subhead}).x + 0.8f * em;
+    const Box stepper = where.box_for({gap, 1.9f * em}, em);
+    if (draw_stepper(board, stepper.center(), "manual-balance", Color::idle, gap, balance_step()))
       board.text(stepper.center(), balance, {Size::subhead});
-    }
     draw_chip(board, below(stepper), {fill(texts::save_balance, {{"balance", balance}}), save});
-    if (!asks_balance) return;
-    for (const int client : {0, 1}) {
-      const std::string kept = money(outcome.node_of(client).balance);
-      const Box middle = Box::around(Point{values.center()} + Point{0, 0.25f * em}, 0, 0);
-      draw_chip(board, beside(middle, client == 0 ? Side::left : Side::right, 0.3f),
-                {kept,
-                 {{texts::keep_ids[client], {}},
-                  fill(texts::keep_balance,
-                       {{"node", node_name(outcome.clients[client].target)}, {"balance", kept}})}});
-    }
   }
 
   std::optional<Flight> flight_of(const Message& message) const {
@@ -611,8 +651,8 @@ struct Picture {
       return Flight{way.reversed(), label, kind == Kind::done ? Color::good : Color::bad};
     }
     const NodeId from = node_of_lane(message.from);
-    if (!has_link(from, node_of_lane(message.to))) return {};
     const Route route = link_route(from, node_of_lane(message.to));
+    if (has_rivals) return contest_flight(message, outcome, route);
     // Two syncs cross, so each keeps to its own side of the link.
     const Point aside = (route.at(1) - route.at(0)).unit().normal() * (1.25f * em);
     // The leaders compare their logs only once every link is healed, and a conflict has its own envelope.

@@ -1,9 +1,91 @@
 // What has changed in Split-Brain Scenario since its links were stored. See table.cpp.
 
+#include <utility>
+
 #include "stage/migrations/figures/figures.hpp"
 #include "stage/migrations/rules.hpp"
 
 namespace microsims::migration {
+namespace {
+
+// Follows a link's settings, to write what starting or leaving a goal did as ordinary moves.
+class SplitBrainGoals {
+ public:
+  explicit SplitBrainGoals(const StoredLink& link)
+      : now_{{link, "promotion", "timeout"}, {link, "nodes", "3"}, {link, "by-hand", "false"}},
+        before_rivals_(now_),
+        balance_(link, "balance", "600"),
+        manual_balance_(link, "manual-balance", balance_.text()) {}
+
+  std::string moves_for(const Move& move) {
+    if (move.is("goal-rivals") || (move.is("clear-run") && is_in_rivals_)) return start_rivals(move);
+    if (move.is("goal-*") || (move.is("leave-goal") && is_in_rivals_)) return start_other(move);
+    if (move.is("leave-goal")) return "";
+    follow(move);
+    return move.command;
+  }
+
+ private:
+  struct Settings {
+    Tracked promotion, nodes, by_hand;
+  };
+
+  void follow(const Move& move) {
+    for (Tracked* setting :
+         {&now_.promotion, &now_.nodes, &now_.by_hand, &balance_, &manual_balance_})
+      setting->follow(move);
+    if (move.is("balance,clear-run")) manual_balance_.set(balance_.text());
+    if (move.is("partition,cut-*,write-*")) is_fresh_ = false;
+    if (move.is("clear-run,balance,withdrawal,deposit,timeout,promotion,nodes,beside-*,by-hand"))
+      is_fresh_ = true;
+  }
+
+  // Each new cluster draws its own latencies, so a goal that changed no setting must still make one.
+  std::string start_over(const Settings& wanted) {
+    std::string moves;
+    const auto change = [&moves](std::string_view id, const Tracked& from, const Tracked& to) {
+      if (from.text() != to.text()) append(moves, {id, "=", to.text(), ","});
+    };
+    change("promotion", now_.promotion, wanted.promotion);
+    change("nodes", now_.nodes, wanted.nodes);
+    change("by-hand", now_.by_hand, wanted.by_hand);
+    if (moves.empty()) {
+      moves = is_fresh_ ? "cut-2-3,clear-run," : "clear-run,";  // only a used run can be cleared
+    } else {
+      change("manual-balance", manual_balance_, balance_);
+    }
+    now_ = wanted;
+    manual_balance_.set(balance_.text());
+    is_fresh_ = true;
+    return moves;
+  }
+
+  std::string start_rivals(const Move& move) {
+    if (!std::exchange(is_in_rivals_, true)) before_rivals_ = now_;
+    Settings wanted = now_;
+    wanted.promotion.set("majority");
+    wanted.nodes.set("5");
+    wanted.by_hand.set("false");
+    const std::string moves = start_over(wanted);
+    is_fresh_ = false;
+    return phrase({move.is("goal-rivals") ? "goal-rivals," : "", moves,
+                   "cut-1-2,cut-2-3,cut-2-4,cut-2-5,cut-3-4,cut-3-5,cut-4-5"});
+  }
+
+  std::string start_other(const Move& move) {
+    Settings wanted = std::exchange(is_in_rivals_, false) ? before_rivals_ : now_;
+    if (move.is("goal-split") && wanted.promotion.text() != "bully")
+      wanted.promotion.set("timeout");
+    return phrase({move.is("goal-prevent") ? "goal-prevent," : "", start_over(wanted)});
+  }
+
+  Settings now_, before_rivals_;
+  Tracked balance_, manual_balance_;
+  bool is_fresh_ = true;
+  bool is_in_rivals_ = false;
+};
+
+}  // namespace
 
 // Partition Network played a script of its own, and switches chose among several kinds of run.
 void migrate_split_brain(StoredLink& link) {
@@ -56,9 +138,12 @@ void migrate_split_brain_goals(StoredLink& link) {
     link.mark_as_differing();
 }
 
-// Starting a goal was a move.
+// Starting a goal was a move, which began a new run. In the last goal, Node 2 had already lost an election.
 void migrate_split_brain_tasks(StoredLink& link) {
-  link.retire("goal-*,leave-goal");
+  if (link.has_move("goal-rivals")) link.mark_as_differing();
+  SplitBrainGoals goals{link};
+  link.rewrite_moves([&goals](const Move& move) { return goals.moves_for(move); });
+  link.retire("goal-prevent,goal-rivals");
 }
 
 }  // namespace microsims::migration
