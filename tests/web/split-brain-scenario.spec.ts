@@ -22,16 +22,16 @@ const logEntry = (write: string, amount: number): string => fill(texts.write_of,
 
 test.beforeEach(({ page }) => open(page, '?paused=1'));
 
-test('the last goal can be won by keyboard, on the links alone', async ({ page }) => {
-  await page.evaluate(() => microsim.press('goal-rivals'));
-  for (const link of ['heal-2-5', 'heal-2-4', 'cut-1-5']) {
-    await expect(page.locator('.goals')).not.toHaveAttribute('data-state', 'won');
+test('the second goal can be won by keyboard', async ({ page }) => {
+  await open(page, '?paused=1&task=rivals');
+  for (const id of SOLUTIONS.rivals) {
+    expect(await page.evaluate(() => microsim.story().puzzles.at(-1))).toMatchObject({ solved: false });
     const before = await commands(page);
-    await target(page, link).press('Enter');
+    await target(page, id).press('Enter');
     await expect.poll(() => commands(page)).toBe(before + 1);
     await advance(page, 60);
   }
-  await expect(page.locator('.goals[data-state=won]')).toContainText(fill(texts.goal_rivals_overlap, { node: 'Node 4' }));
+  expect(await page.evaluate(() => microsim.story().puzzles.at(-1))).toMatchObject({ id: 'rivals', solved: true });
 });
 
 test('an author sets the balance in the URL', async ({ page }) => {
@@ -118,6 +118,7 @@ const SOLUTIONS = {
   depose: ['cut-1-2', 'cut-1-3', 'cut-1-4', 'start-timeout'],
   triple: ['cut-1-2', 'cut-1-4', 'cut-2-4', 'start-timeout'],
   lose: ['cut-1-2', 'write-a', 'start-timeout', 'heal'],
+  rivals: ['cut-1-4', 'heal-2-4', 'ask-2', 'heal-1-4'],
 };
 
 for (const way of ['mouse', 'touch', 'keyboard'] as const) {

@@ -55,7 +55,6 @@ Fate SplitBrainScenario::fate_of(std::size_t write) const {
 }
 
 Text SplitBrainScenario::why_not_write(int client) const {
-  if (run_.has_rivals) return texts::fixed_by_goal;
   if (in_conflict()) return texts::decide_first;
   if (is_syncing()) return texts::still_syncing;
   if (settings_.by_hand && protocol_.split() && latest_write_of(client)) return texts::already_sent;

@@ -44,7 +44,8 @@ TEST_CASE("A $1,000 account needs no other setting", "[split-brain-scenario]") {
   for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
     play::Figure figure{"split-brain-scenario", "?balance=1000", size};
     CHECK_THAT(figure.said(), HasSentence(texts::one_account, {{"balance", money(1000)}}));
-    use_and_settle(figure, "goal-split,partition");
+    figure.start_goal(1);
+    use_and_settle(figure, "partition");
     use_and_settle(figure, "heal");
     CHECK(figure.shows(fill(texts::either, {{"first", "$900"}, {"second", money(1150)}})));
     for (const char* chip :
@@ -61,7 +62,8 @@ TEST_CASE("No word of the figure keeps one of our numbers", "[split-brain-scenar
     for (const int number : play::whole_numbers_in(all_words_of(figure)))
       CHECK((number != 600 && number != 100 && number != 150 && number != 10));
   };
-  figure.use("goal-split,partition");
+  figure.start_goal(1);
+  figure.use("partition");
   CHECK_THAT(figure.said(), HasSentence(texts::no_longer_hears, {{"timeout", 4}}));
   figure.wait(4);
   CHECK(figure.shows(texts::elected_new_leader));
@@ -72,7 +74,7 @@ TEST_CASE("No word of the figure keeps one of our numbers", "[split-brain-scenar
   // The stepper stops at the right balance, whatever the amounts.
   figure.use("choose-again");
   figure.tap("resolve-manual");
-  for (int press = 0; press < 10; ++press) figure.tap("manual-balance+");
+  for (int press = 0; press < 9; ++press) figure.tap("manual-balance+");
   CHECK(settings_in(figure).manual_balance == 9000 - 33 + 2222);
   const auto shared = play::open(figure.session().sim(), play::link_to(figure.session()));
   CHECK(play::state(shared->model()) == play::state(figure.session().model()));
@@ -107,17 +109,49 @@ TEST_CASE("Ann's and Ben's names are each in one string", "[split-brain-scenario
   CHECK(task == fill(texts::fence_task, {{"ann", "Maria"}}));
 }
 
-TEST_CASE("Goals keep the author's settings, or say why they can't", "[split-brain-scenario]") {
+TEST_CASE("The tasks take the author's amounts, and keep their own policy, size and timeout",
+          "[split-brain-scenario]") {
   play::Figure figure{"split-brain-scenario",
-                      "?balance=1000&nodes=5&beside-2=true&promotion=fencing"};
-  const Settings authors = settings_in(figure);
-  figure.use("goal-rivals");
-  CHECK(figure.said() == texts::rivals_opening.view());
-  figure.use("goal-prevent");
+                      "?balance=1000&timeout=3&nodes=5&beside-2=true&promotion=bully"};
+  figure.start_goal(3);
+  CHECK(figure.shows(money(1000)));
   CHECK(settings_in(figure).promotion == Promotion::fencing);
-  figure.use("goal-split");
-  CHECK(settings_in(figure).promotion == Promotion::timeout_only);
-  CHECK(figure.goals().status.key == texts::goal_split_policy);
-  CHECK(settings_in(figure).sides() == authors.sides());
-  CHECK(settings_in(figure).account.balance == 1000);
+  CHECK((settings_in(figure).nodes() == 3 && settings_in(figure).timeout == 10));
+  figure.leave_goal();
+  CHECK(settings_in(figure).promotion == Promotion::bully);
+  CHECK((settings_in(figure).nodes() == 5 && settings_in(figure).timeout == 3));
+}
+
+TEST_CASE("The stepper's steps are equal on both sides of the right balance",
+          "[split-brain-scenario]") {
+  for (const char* amounts :
+       {"", "balance=1000&withdrawal=300&deposit=50", "balance=9000&withdrawal=2222&deposit=777",
+        "balance=10000&withdrawal=10000&deposit=3000", "balance=100&withdrawal=1&deposit=2"}) {
+    INFO(amounts);
+    play::Figure figure{"split-brain-scenario", amounts};
+    use_and_settle(figure, "partition");
+    use_and_settle(figure, "heal");
+    figure.tap("resolve-manual");
+    const Account& account = settings_in(figure).account;
+    const std::int64_t right = account.balance - account.withdrawal + account.deposit;
+    const char* key = right > account.balance ? "manual-balance+" : "manual-balance-";
+    std::int64_t before = account.balance;
+    for (int press = 0; settings_in(figure).manual_balance != right; ++press) {
+      REQUIRE(press < 18);
+      before = settings_in(figure).manual_balance;
+      figure.tap(key);
+    }
+    figure.tap(key);
+    CHECK(settings_in(figure).manual_balance - right == right - before);
+  }
+}
+
+TEST_CASE("Both logs word their entries alike", "[split-brain-scenario]") {
+  for (const char* amounts : {"", "balance=1000&withdrawal=300&deposit=50"}) {
+    play::Figure figure{"split-brain-scenario", amounts, play::phone_figure};
+    use_and_settle(figure, "partition");
+    const Account& account = settings_in(figure).account;
+    CHECK(figure.shows(brief_entry(texts::write_a, account.balance - account.withdrawal)) ==
+          figure.shows(brief_entry(texts::write_b, account.balance + account.deposit)));
+  }
 }

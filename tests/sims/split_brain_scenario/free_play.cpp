@@ -133,13 +133,9 @@ TEST_CASE("The figure draws the reader's cuts, and never takes one back",
                         phrase({"?seed=", seed, "&promotion=", texts::promotions[seed % 4].id}),
                         seed % 8 < 4 ? play::laptop_figure : play::phone_figure};
     std::set<std::string> cuts;
-    bool has_rivals = false;
     figure.after_command = [&](const Command& command) {
       const std::string& id = command.id;
-      const bool leaves_rivals = id == "leave-goal" && has_rivals;
-      if (id == "heal" || id.starts_with("goal-") || leaves_rivals) cuts.clear();
-      if (id.starts_with("goal-") || leaves_rivals) has_rivals = id == "goal-rivals";
-      if (id == "goal-rivals") cuts = {"2-3", "2-4", "2-5"};
+      if (id == "heal") cuts.clear();
       if (id == "partition") cuts = {"1-2", "1-3"};
       if (id.starts_with("heal-")) cuts.erase(id.substr(5));
       if (id.starts_with("cut-")) cuts.insert(id.substr(4));

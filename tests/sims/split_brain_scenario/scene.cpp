@@ -149,7 +149,7 @@ TEST_CASE("Nothing gives away the right balance before the conflict is resolved"
   for (const Text text : {texts::diverge_result, texts::resolve_choose, texts::resolve_wrong})
     CHECK(text.view().find(answer) == std::string_view::npos);
   SceneAfter{"resolve", "heal ... resolve-lww ..."}.shows(
-      {fill(texts::should_be, {{"balance", answer}}), texts::why_discarded});
+      {fill(texts::should_be, {{"balance", answer}}), fill(texts::why_discarded, {{"count", 1}})});
 }
 
 TEST_CASE("The stepper reaches the right balance and both writes", "[split-brain-scenario]") {
@@ -184,7 +184,8 @@ TEST_CASE("Each result is labeled with its cause", "[split-brain-scenario]") {
       {fill(texts::why_follows, {{"node", "Node 2"}})});
   for (const char* cut : {"cut-1-2", "cut-1-3"}) {
     const SceneAfter lost{"lose", phrase({cut, " write-a ... start-timeout ..."})};
-    lost.shows({texts::why_rolled_back, about_client(texts::missed_write, 0, {})});
+    lost.shows({texts::why_rolled_back, texts::why_took_over_without,
+                about_client(texts::has_copy, 0, {})});
   }
   SceneAfter{"lose", "cut-1-2 write-a ... start-timeout ... heal ..."}.shows(
       {texts::why_rolled_back, fill(texts::should_be, {{"balance", money(500)}})});
@@ -239,4 +240,34 @@ TEST_CASE("Tapping a cut link heals only that link", "[split-brain-scenario]") {
     scene.activate("heal-1-3");
     CHECK((scene.model().outcome().cuts.size() == 0 && !scene.model().cluster().split()));
   }
+}
+
+TEST_CASE("A conflict shows the timestamps that last-write-wins compares",
+          "[split-brain-scenario]") {
+  const SceneAfter scene{"", "partition ... heal ..."};
+  for (const NodeId leader : {0U, 1U}) {
+    const Time written_at = scene.model().cluster().log(leader).back().written_at;
+    const std::string time = timestamp_text(simulation::to_seconds(written_at));
+    scene.shows({fill(texts::why_written_at, {{"time", time}})});
+  }
+  CHECK(timestamp_text(12.049) == "12.05\u00a0s");
+}
+
+TEST_CASE("Fencing's final picture has its separate network", "[split-brain-scenario]") {
+  SceneAfter{"", "promotion=fencing partition ..."}.shows({texts::separate_network});
+}
+
+TEST_CASE("A write that a heal overtakes gets its reply, in the picture and in words",
+          "[split-brain-scenario]") {
+  const auto said = [](const SceneAfter& scene) {
+    return play::narrated(scene.model()).status_line().news;
+  };
+  const SceneAfter conflict{"", "partition ... write-a heal ..."};
+  CHECK_THAT(said(conflict), play::HasSentence(texts::came_too_late, {{"write", "Write A2"}}));
+  conflict.shows({texts::screen_refused});
+  const SceneAfter rejected{"", "partition +3000 write-b heal ..."};
+  CHECK_THAT(said(rejected), play::HasSentence(texts::has_refused));
+  rejected.shows({texts::screen_refused});
+  const SceneAfter accepted{"", "partition +3000 write-a heal ..."};
+  CHECK_THAT(said(accepted), play::HasSentence(texts::write_taken_at));
 }

@@ -149,7 +149,8 @@ TEST_CASE("No step or puzzle makes the learner wait more than three seconds",
       {"triple", "cut-1-2", "cut-1-4", "cut-2-4", "start-timeout"},
       {"depose", "cut-1-2", "cut-1-3", "start-timeout"},
       {"triple", "cut-1-2", "cut-1-3", "cut-1-4", "start-timeout"},
-      {"lose", "cut-1-2", "start-timeout"}};
+      {"lose", "cut-1-2", "start-timeout"},
+      {"rivals", "heal-2-4", "ask-2"}};
   for (const auto& moves : plays) {
     Session session{bank_sim(), 1};
     play::open_task(session, moves[0]);
@@ -315,4 +316,56 @@ TEST_CASE("Fencing keeps one leader and still loses an acknowledged write",
   CHECK(outcome_of("lose", "cut-1-2 start-timeout ...") == texts::lose_too_late);
   CHECK(outcome_of("lose", "cut-1-2 write-a ... heal") == texts::lose_healed);
   CHECK(outcome_of("lose", "cut-2-3") == texts::lose_wasted);
+}
+
+TEST_CASE("Two majorities share a node, which refuses the old leader",
+          "[split-brain-scenario][puzzles]") {
+  const play::Proof proof =
+      play::search_puzzle(bank_sim(), "rivals", [](const play::Ending& ending) {
+        const Outcome& outcome = bank_in(ending.model).outcome();
+        if (ending.status.key == texts::rivals_refused)
+          CHECK(outcome.nodes[outcome.refusal.value().voter].leader == 0U);
+        if (ending.status.key == texts::rivals_too_few) CHECK(outcome.nodes[1].reaches.size() < 3);
+        if (!ending.is_won()) return;
+        const NodeId voter = outcome.refusal.value().voter;
+        CHECK(outcome.shared_nodes() == std::vector{voter});
+        CHECK(outcome.leaders == std::vector<NodeId>{1});
+        CHECK(ending.attempt.count("stood-down") == 1);
+      });
+  // Move Node 3 or Node 4 across, in either order, and then give Node 1 that one or Node 5.
+  if (!MICROSIMS_SANITIZED) CHECK(proof.solutions == 2 * 2 * 2);
+}
+
+TEST_CASE("The rivals' picture gives the reason for each ending",
+          "[split-brain-scenario][puzzles]") {
+  const auto follows = [](const char* leader) {
+    return fill(texts::follows_another, {{"leader", leader}});
+  };
+  const std::string two_votes = fill(texts::why_votes, {{"count", 2}, {"needed", 3}});
+  const std::string minority = fill(texts::why_minority, {{"count", 2}, {"nodes", 5}});
+  play::check_outcomes(
+      "split-brain-scenario",
+      {{"rivals", "ask-2 ...", texts::rivals_too_few, {two_votes}},
+       {"rivals", "heal-2-4 ask-2 ...", texts::rivals_refused, {two_votes, follows("Node 1")}},
+       {"rivals", "heal-2-4 cut-1-3 ask-2 ...", texts::rivals_refused, {follows("Node 1")}},
+       {"rivals", "heal-2-4 cut-1-4 heal-2-3", texts::rivals_spent},
+       {"rivals", "heal-2-4 cut-1-4 ask-2 ...", texts::rivals_elected, {minority}},
+       {"rivals", "heal-2-4 cut-1-4 ask-2 ... heal-2-3 ...", texts::rivals_short, {minority}},
+       {"rivals",
+        "heal-2-4 cut-1-4 ask-2 ... heal-1-5 ...",
+        texts::rivals_result,
+        {follows("Node 2"), texts::why_stepped_down}}});
+}
+
+TEST_CASE("Beat the fence shows each copy of the write until the last is gone",
+          "[split-brain-scenario][puzzles]") {
+  const std::string copy = about_client(texts::has_copy, 0, {});
+  const std::string takeover = "cut-1-2 write-a ... start-timeout ...";
+  play::check_outcomes("split-brain-scenario",
+                       {{"lose", "", {}, {texts::why_acknowledges_first, texts::has_no_copy}},
+                        {"lose", takeover, texts::lose_now_heal, {copy}}});
+  Session session{bank_sim(), 1};
+  play::open_task(session, "lose");
+  CHECK(play::moves(session, takeover + " heal ...") == texts::lose_result);
+  CHECK(bank_in(session.model()).outcome().clients[0].holders.empty());
 }

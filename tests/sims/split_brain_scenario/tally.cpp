@@ -29,22 +29,13 @@ struct BankTally {
   std::set<std::string> cuts{};  // "1-2"
   int partitions = 0;            // of this cluster
   bool is_specified = true;      // it has had no writes but the two of its first partition
-  bool has_rivals = false;
   int stepper = 600;
   int chosen = 0;  // the balance that resolved the conflict, if any
 
   void count(const Command& command) {
     const std::string& id = command.id;
     if (command.value) return count_setting(id, text_of(*command.value));
-    if (id == "leave-goal" && !has_rivals) return;
     if (id == "reset") *this = {};
-    if (id.starts_with("goal-") || id == "leave-goal") *this = {.policy = policy};
-    if (id == "goal-split" && policy != "bully") policy = "timeout";
-    if (id == "goal-rivals") {
-      has_rivals = true;
-      is_specified = false;
-      cuts = {"2-3", "2-4", "2-5"};
-    }
     if (id == "partition") partition();
     if (id.starts_with("cut-") || id.starts_with("write-")) is_specified = false;
     if (id.starts_with("heal-")) is_specified = false;
@@ -130,7 +121,7 @@ std::string finding_for(int balance) {
     case 600 - 100:
       return fill(texts::one_is_gone, {{"client", texts::ben}, {"count", 1}});
     default:
-      return texts::both_lost;
+      return texts::wrong_total;
   }
 }
 

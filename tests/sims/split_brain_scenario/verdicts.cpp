@@ -6,7 +6,6 @@
 #include "../goal_play.hpp"
 #include "../task_walk.hpp"
 #include "played.hpp"
-#include "random/distributions.hpp"
 
 using namespace microsims;
 using namespace microsims::split_brain;
@@ -73,12 +72,24 @@ void check_description(const play::Figure& figure, const LogCluster& cluster) {
     const std::string balance = money(cluster.value(node));
     CHECK_THAT(description, HasSentence(texts::balance_in_list,
                                         {{"node", node_name(node)}, {"balance", balance}}));
-    if (figure.is_drawn() && sim_in(figure).goal() != Goal::rivals) CHECK(figure.shows(balance));
+    const bool has_balances = figure.session().navigator().current_task() != "rivals";
+    if (figure.is_drawn() && has_balances) CHECK(figure.shows(balance));
   }
   if (const NodeSet leaders = cluster.leaders(); !leaders.empty()) {
     CHECK_THAT(description, HasSentence(texts::who_leads,
                                         {{"nodes", names_of(leaders)}, {"count", leaders.size()}}));
   }
+}
+
+void check_ending_sentences(const std::string& said, const SplitBrainScenario& sim) {
+  const Outcome& outcome = sim.outcome();
+  if (HasSentence(texts::wrong_total).match(said))
+    CHECK(outcome.journal.resolution == Resolution::manual);
+  const auto is_failed_retry = [](const ClientWrite& write) {
+    return write.cause == Cause::retry && is_failure(write.fate);
+  };
+  if (HasSentence(texts::retry_failed).match(said))
+    CHECK(std::any_of(outcome.writes.begin(), outcome.writes.end(), is_failed_retry));
 }
 
 void check_all_sentences(const play::Figure& figure) {
@@ -87,17 +98,20 @@ void check_all_sentences(const play::Figure& figure) {
   check_fencing_sentences(said, cluster);
   check_leader_sentences(said, cluster);
   check_description(figure, cluster);
+  check_ending_sentences(said, sim_in(figure));
   if (HasSentence(texts::bully_deferred).match(said))
     CHECK(sim_in(figure).settings().promotion == Promotion::bully);
-  if (HasSentence(texts::rivals_reach).match(said)) {
-    CHECK_THAT(said, HasSentence(texts::rivals_reach, {{"first", reach_of(cluster, 0)},
-                                                       {"second", reach_of(cluster, 1)}}));
+  const tasks::Status verdict = figure.verdict();
+  if (verdict.key == texts::goal_split_dropped) {
+    const std::vector<ClientWrite>& writes = sim_in(figure).outcome().writes;
+    const auto lost = std::count_if(writes.begin(), writes.end(), [&](const ClientWrite& write) {
+      return cluster.writes()[write.index].confirmed && cluster.writes()[write.index].lost;
+    });
+    CHECK(verdict.sentence == fill(texts::goal_split_dropped, {{"count", lost}}));
   }
-  const tasks::Status verdict = figure.goals().status;
-  if (verdict.key != texts::goal_rivals_overlap) return;
+  if (verdict.key != texts::rivals_result) return;
   CHECK(verdict.sentence ==
-        fill(texts::goal_rivals_overlap, {{"node", names_of(in_reach_of_both(cluster, 0, 1))}}));
-  if (figure.is_drawn()) CHECK(figure.shows(texts::shared_node));
+        fill(texts::rivals_result, {{"node", names_of(in_reach_of_both(cluster, 0, 1))}}));
 }
 
 // Checks the sentences whenever the figure changes, and lets random play cut and heal these links.
@@ -109,50 +123,12 @@ void watch_with_links(play::Figure& figure, const std::vector<NodePair>& links) 
   }
 }
 
-// Node 1 is cut off from the one leader, which has most nodes, and nobody waits for a timer or a
-// reply of Partition Network.
-bool has_one_leader_without_node_1(const SplitBrainScenario& sim) {
-  const LogCluster& cluster = sim.cluster();
-  const NodeSet leaders = cluster.leaders();
-  const NodeSet waiting = nodes_where(cluster, [&](NodeId node) { return cluster.timeout(node); });
-  return leaders.size() == 1 && in_reach_of_both(cluster, 0, leaders[0]).empty() &&
-         2 * reach_of(cluster, leaders[0]) > cluster.size() && waiting.empty() &&
-         !cluster.electing() && !sim.has_specified_write_to_come();
-}
-
-// Whether the goal is won after each of these links is cut or healed, with two nodes trading places.
-std::vector<bool> wins_with_swap(int goal, const char* opening, const std::vector<NodePair>& links,
-                                 NodePair swap) {
-  const auto swapped = [swap](NodeId node) {
-    if (node == swap.first) return swap.second;
-    return node == swap.second ? swap.first : node;
+// Random play would otherwise make its next move in the same instant. It still may, or in mid-flight.
+void pause_after(play::Figure& figure, const char* id, double longest) {
+  const double seconds = longest * (figure.session().run().initial().seed % 5) / 4;
+  figure.after_command = [&figure, id, seconds](const Command& command) {
+    if (command.id == id) figure.wait(seconds);
   };
-  play::Figure figure{"split-brain-scenario", "", play::undrawn_figure};
-  figure.start_goal(goal);
-  figure.use(opening);
-  std::vector<bool> wins;
-  for (const auto& [one, other] : links) {
-    const NodeId a = std::min(swapped(one), swapped(other));
-    const NodeId b = std::max(swapped(one), swapped(other));
-    figure.use(sim_in(figure).cluster().connected(a, b) ? cut_id(a, b) : heal_id(a, b));
-    figure.wait(play::long_enough);
-    wins.push_back(figure.has_won());
-  }
-  return wins;
-}
-
-std::vector<NodePair> contested_links() {
-  std::vector<NodePair> links = links_among(max_nodes);
-  std::erase_if(links, [](NodePair link) { return !is_contested(link); });
-  return links;
-}
-
-std::vector<NodePair> some_of(const std::vector<NodePair>& links, std::uint32_t seed) {
-  distributed::Generator rng{seed};
-  std::vector<NodePair> drawn(6);
-  for (NodePair& link : drawn)
-    link = links[distributed::uniform_below(rng, static_cast<std::uint32_t>(links.size()))];
-  return drawn;
 }
 
 void play_each(play::Figure& figure, std::initializer_list<const char*> moves) {
@@ -189,89 +165,66 @@ TEST_CASE("Split-Brain's first goal is won by keeping one leader's balance, or b
   });
 }
 
-TEST_CASE("Split-Brain's second goal is won once Node 1 is cut off and the larger side alone leads",
+TEST_CASE("Split-Brain's second goal is won once Node 2 alone leads, and both reach a majority",
           "[split-brain-scenario][goals][at-random]") {
-  const std::vector<std::string_view> openings{"promotion=majority,partition",
-                                               "promotion=fencing,partition",
-                                               "promotion=fencing,nodes=5,partition",
-                                               "promotion=majority,nodes=5,timeout=4,partition",
-                                               "promotion=fencing,write-b,cut-1-2",
-                                               "promotion=bully,partition",
-                                               "partition"};
+  const std::vector<std::string_view> openings{"cut-1-4,heal-2-4,ask-2", "heal-2-3,cut-1-3,ask-2",
+                                               "heal-2-4"};
   play::check_goal("split-brain-scenario", 2, openings, [](play::Figure& figure) {
-    figure.controls = {"partition", "heal", "write-a", "write-b", "promotion", "nodes"};
-    watch_with_links(figure, links_among(3));
-    const auto was_met = std::make_shared<bool>(false);
-    figure.after_command = [was_met](const Command& command) {
-      // Healing and writing leave the verdict standing.
-      if (!matches_any(command.id, "heal*,write-*")) *was_met = false;
-    };
-    return [&figure, was_met] {
-      *was_met = *was_met || has_one_leader_without_node_1(sim_in(figure));
-      return *was_met;
-    };
-  });
-}
-
-TEST_CASE("Split-Brain's third goal is won when two majorities share one node",
-          "[split-brain-scenario][goals][at-random]") {
-  const std::vector<std::string_view> openings{"heal-2-4,heal-2-5", "cut-1-3,cut-1-5,heal-2-4",
-                                               "heal-2-3,cut-1-3"};
-  play::check_goal("split-brain-scenario", 3, openings, [](play::Figure& figure) {
-    figure.controls.clear();
-    watch_with_links(figure, contested_links());
+    watch_with_links(figure, {});
+    pause_after(figure, "ask-2", 4);
     return [&figure] {
       const LogCluster& cluster = sim_in(figure).cluster();
-      return reach_of(cluster, 0) >= 3 && reach_of(cluster, 1) >= 3 &&
-             in_reach_of_both(cluster, 0, 1).size() == 1 && cluster.leaders().size() < 2;
+      return cluster.leaders() == NodeSet{1} && reach_of(cluster, 0) >= 3 &&
+             reach_of(cluster, 1) >= 3;
     };
   });
 }
 
-TEST_CASE("Swapping two replicas changes none of Split-Brain's verdicts",
-          "[split-brain-scenario][goals]") {
-  for (std::uint32_t seed = 1; seed <= 12; ++seed) {
-    INFO("seed " << seed);
-    const std::vector<NodePair> three = some_of(links_among(3), seed);
-    for (const char* policy : {"promotion=majority", "promotion=fencing"})
-      CHECK(wins_with_swap(2, policy, three, {1, 2}) == wins_with_swap(2, policy, three, {}));
-    const std::vector<NodePair> five = some_of(contested_links(), seed);
-    for (const NodePair& swap : {NodePair{2, 3}, NodePair{3, 4}})
-      CHECK(wins_with_swap(3, "", five, swap) == wins_with_swap(3, "", five, {}));
-  }
-  play::Figure figure{"split-brain-scenario"};
+TEST_CASE("Split-Brain's third goal is won once no log has the acknowledged write",
+          "[split-brain-scenario][goals][at-random]") {
+  const std::vector<std::string_view> openings{"cut-1-2,write-a,start-timeout",
+                                               "write-a,cut-1-3,start-timeout", ""};
+  play::check_goal("split-brain-scenario", 3, openings, [](play::Figure& figure) {
+    watch_with_links(figure, {});
+    pause_after(figure, "start-timeout", 24);
+    return [&figure] {
+      const LogCluster& cluster = sim_in(figure).cluster();
+      const auto has_entry = [&cluster](NodeId node) { return !cluster.log(node).empty(); };
+      return !cluster.writes().empty() && cluster.writes()[0].confirmed &&
+             nodes_where(cluster, has_entry).empty();
+    };
+  });
+}
+
+TEST_CASE("The first goal is won whichever replica is cut off", "[split-brain-scenario][goals]") {
   for (const char* cuts : {"cut-1-2,cut-2-3", "cut-1-3,cut-2-3"}) {
-    play_each(figure, {"goal-split", cuts, "write-a,write-b", "heal", "resolve-lww"});
-    CHECK(figure.goals().status.key == texts::goal_split_dropped);
+    play::Figure figure{"split-brain-scenario"};
+    figure.start_goal(1);
+    play_each(figure, {cuts, "write-a,write-b", "heal", "resolve-lww"});
+    CHECK(figure.verdict().key == texts::goal_split_dropped);
   }
 }
 
-TEST_CASE("The last goal's winning picture wins, whichever node leads in it",
-          "[split-brain-scenario][goals]") {
-  const auto check = [](NodeId leader, std::initializer_list<const char*> moves) {
-    play::Figure figure{"split-brain-scenario"};
-    figure.start_goal(3);
-    play_each(figure, moves);
-    CHECK(sim_in(figure).cluster().leaders() == NodeSet{leader});
-    CHECK(figure.goals().status.sentence == fill(texts::goal_rivals_overlap, {{"node", "Node 4"}}));
-  };
-  check(0, {"heal-2-4,heal-2-5,cut-1-5"});
-  check(1, {"heal-2-4,heal-2-5,cut-1-5,cut-1-4", "heal-1-4"});
-  check(3, {"cut-1-3,cut-1-5", "heal-2-4", "heal-2-3,heal-1-5"});
+TEST_CASE("The first goal's verdict counts the lost writes", "[split-brain-scenario][goals]") {
+  play::Figure figure{"split-brain-scenario"};
+  figure.start_goal(1);
+  play_each(figure, {"partition", "write-a", "write-a", "write-b", "heal", "resolve-lww"});
+  CHECK(figure.verdict().sentence == fill(texts::goal_split_dropped, {{"count", 3}}));
+  CHECK(figure.shows(fill(texts::why_discarded, {{"count", 3}})));
 }
 
-TEST_CASE("The second goal is won even if Node 1 had already lost the lead",
-          "[split-brain-scenario][goals]") {
-  play::Figure figure{"split-brain-scenario"};
-  play_each(figure, {"goal-prevent,promotion=majority,partition", "heal", "partition"});
-  CHECK(figure.goals().status.key == texts::goal_prevent_voted);
+TEST_CASE("Only a chosen total is called wrong", "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario", ""};
+  play_each(figure, {"cut-1-3,cut-2-3", "write-b", "cut-1-2", "write-a", "heal", "resolve-lww"});
+  CHECK_THAT(figure.said(), !HasSentence(texts::wrong_total));
+  play_each(figure, {"choose-again,manual-balance=601,resolve-manual"});
+  CHECK_THAT(figure.said(), HasSentence(texts::wrong_total));
 }
 
 TEST_CASE("A leader is blamed only for the nodes that it powered off", "[split-brain-scenario]") {
   play::Figure figure{"split-brain-scenario"};
-  play_each(figure, {"goal-prevent,promotion=fencing,partition", "cut-2-3"});
+  play_each(figure, {"promotion=fencing,partition", "cut-2-3"});
   CHECK(figure.said() == fill(texts::one_leads, {{"leader", "Node 3"}, {"nodes", "Node 2"}}));
-  CHECK(figure.goals().status.key != texts::goal_prevent_backfired);
 }
 
 TEST_CASE("No two writes have the same name", "[split-brain-scenario]") {
@@ -287,19 +240,17 @@ TEST_CASE("No two writes have the same name", "[split-brain-scenario]") {
 TEST_CASE("After the first wait, each attempt reaches its result within five seconds",
           "[split-brain-scenario][goals]") {
   for (const char* settings : {"nodes=3", "nodes=5"}) {
-    for (const char* goal : {"goal-split", "goal-prevent"}) {
-      for (const char* moves : {"partition", "cut-1-2,cut-1-3", "write-b,partition"}) {
-        const auto session = play::open(*find_sim("split-brain-scenario"), "");
-        play::perform(*session, "partition");
-        REQUIRE_FALSE(session->advance(30));
-        for (const Named& policy : texts::promotions) {
-          INFO(goal << ", " << settings << ", " << policy.id << ", " << moves);
-          play::perform(*session,
-                        phrase({goal, ",", settings, ",promotion=", policy.id, ",", moves}));
-          int frames = 0;
-          for (; session->model().moving() && frames < 3000; ++frames) session->tick(0.02);
-          CHECK(0.02 * frames <= 5);
-        }
+    for (const char* moves : {"partition", "cut-1-2,cut-1-3", "write-b,partition"}) {
+      const auto session = play::open(*find_sim("split-brain-scenario"), "");
+      play::perform(*session, "partition");
+      REQUIRE_FALSE(session->advance(30));
+      for (const Named& policy : texts::promotions) {
+        INFO(settings << ", " << policy.id << ", " << moves);
+        play::perform(*session,
+                      phrase({"clear-run,", settings, ",promotion=", policy.id, ",", moves}));
+        int frames = 0;
+        for (; session->model().moving() && frames < 3000; ++frames) session->tick(0.02);
+        CHECK(0.02 * frames <= 5);
       }
     }
   }
