@@ -33,9 +33,9 @@ std::string tenths_text(double seconds) {
 
 std::string timestamp_text(double seconds) {
   const auto hundredths = static_cast<int>(std::lround(seconds * 100));
-  return fill(texts::seconds_with_tenth,
-              {{"seconds", hundredths / 100},
-               {"tenth", phrase({hundredths / 10 % 10, hundredths % 10})}});
+  return fill(
+      texts::seconds_with_tenth,
+      {{"seconds", hundredths / 100}, {"tenth", phrase({hundredths / 10 % 10, hundredths % 10})}});
 }
 
 std::string names_of(const std::vector<NodeId>& nodes) {

@@ -98,7 +98,7 @@ constexpr bool is_failure(Fate fate) {
 /// opens a new journal, as a bank opens a new statement, so that a conflict counts only the writes since then.
 struct Journal {
   std::int64_t opening_balance = 0;
-  std::size_t first_write = 0;      // the index in the cluster's writes() from which they count
+  std::size_t first_write = 0;  // the index in the cluster's writes() from which they count
 
   bool is_recovering = false;       // from a cut until the nodes agree, or a conflict is resolved
   bool has_timed_out = false;       // some replica's timeout has expired

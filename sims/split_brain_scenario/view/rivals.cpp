@@ -61,8 +61,8 @@ struct Contest {
     const std::vector<NodeId>& voters = outcome.nodes[rival].reaches;
     const std::size_t places = std::max(voters.size(), outcome.nodes.size() / 2 + 1);
     const float pitch = 1.15f * plan.tile;
-    const Point middle = Mirror{board.bounds(), rival == 1}(
-        Point{plan.tally_x, seats.at[rival].y + plan.tally_drop});
+    const Point middle = Mirror{
+        board.bounds(), rival == 1}(Point{plan.tally_x, seats.at[rival].y + plan.tally_drop});
     const Box row = Box::around(middle, pitch * static_cast<float>(places), plan.tile);
     for (std::size_t place = 0; place < places; ++place) {
       const Point center{row.x + pitch * (static_cast<float>(place) + 0.5f), middle.y};
@@ -118,7 +118,7 @@ void draw_contest(Board& board, const Outcome& outcome, const Seats& seats) {
 
 std::optional<Flight> contest_flight(const Message& message, const Outcome& outcome,
                                      const Route& route) {
-  using Kind = LogClusterMessage::Kind;
+  using Kind = distributed::replication::LogClusterMessage::Kind;
   const NodeId from = node_of_lane(message.from);
   const NodeId to = node_of_lane(message.to);
   if (!is_contested(std::minmax(from, to))) return {};

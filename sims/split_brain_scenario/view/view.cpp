@@ -343,8 +343,7 @@ struct Picture {
   std::string timer_label() const {
     // The reader has seen only Node 2's timer so far, so any other node's timer needs a name.
     const NodeId node = outcome.timed_node;
-    if (is_figure && node != 1)
-      return fill(texts::timer_of, {{"node", node_name(node)}});
+    if (is_figure && node != 1) return fill(texts::timer_of, {{"node", node_name(node)}});
     return outcome.is_timer_full() ? texts::timed_out : texts::no_heartbeat;
   }
 

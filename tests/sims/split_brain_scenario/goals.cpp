@@ -170,8 +170,7 @@ TEST_CASE("After the specified ten seconds, no run goes three seconds without an
   }
 }
 
-TEST_CASE("On a later attempt, there is still time to write early",
-          "[split-brain-scenario]") {
+TEST_CASE("On a later attempt, there is still time to write early", "[split-brain-scenario]") {
   const auto session = play::open(*find_sim("split-brain-scenario"), "");
   seconds_to_rest(*session, "partition");
   play::perform(*session, "clear-run,partition");

@@ -18,7 +18,8 @@ class SplitBrainGoals {
         manual_balance_(link, "manual-balance", balance_.text()) {}
 
   std::string moves_for(const Move& move) {
-    if (move.is("goal-rivals") || (move.is("clear-run") && is_in_rivals_)) return start_rivals(move);
+    if (move.is("goal-rivals") || (move.is("clear-run") && is_in_rivals_))
+      return start_rivals(move);
     if (move.is("goal-*") || (move.is("leave-goal") && is_in_rivals_)) return start_other(move);
     if (move.is("leave-goal")) return "";
     follow(move);
