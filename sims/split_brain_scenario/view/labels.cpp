@@ -32,13 +32,6 @@ Reason reason_for_loss(NodeId node, const Outcome& outcome) {
   return {fill(texts::why_discarded, {{"count", client.lost_writes}}), Tone::bad};
 }
 
-// What last-write-wins will compare.
-Reason timestamp_of(NodeId node, const Outcome& outcome) {
-  const NodeState& state = outcome.nodes[node];
-  if (!state.leads() || state.log.empty()) return {};
-  return {fill(texts::why_written_at, {{"time", timestamp_text(state.written_at)}})};
-}
-
 Reason reason_for_leader(NodeId node, const Outcome& outcome, Wording wording) {
   const bool is_bully = outcome.has_policy(Promotion::bully);
   const bool is_newest = outcome.journal.elected == node;
@@ -68,7 +61,6 @@ Reason reason_while_split(NodeId node, const Outcome& outcome, Wording wording) 
 }  // namespace
 
 Reason reason_for(NodeId node, const Outcome& outcome, Wording wording) {
-  if (outcome.in_conflict()) return timestamp_of(node, outcome);
   // The story has moved on to the writes.
   if (wording == Wording::story && outcome.has_diverged) return {};
   if (outcome.nodes[node].has_rolled_back) return {texts::why_rolled_back, Tone::bad};
@@ -77,7 +69,9 @@ Reason reason_for(NodeId node, const Outcome& outcome, Wording wording) {
 }
 
 Reason standing_of(NodeId rival, const Outcome& outcome) {
-  if (outcome.nodes[rival].leads()) return share_of(rival, outcome);
+  const NodeState& state = outcome.nodes[rival];
+  if (state.leads() && state.lacks_majority) return {texts::why_cannot_commit, Tone::bad};
+  if (state.leads()) return share_of(rival, outcome);
   if (outcome.refusal && outcome.refusal->has_deposed && outcome.refusal->rival == rival)
     return {texts::why_stepped_down, Tone::bad};
   if (!outcome.vote || outcome.vote->candidate != rival)

@@ -42,6 +42,7 @@ struct Plan {
   Spot timer{}, idle_timer = timer;
   float timer_width = 190;
   Spot legend{};  // explains the heartbeat arrows where a label doesn't fit beside them
+  Spot power_legend = legend;  // explains the wire of a power cut, and replaces `legend`
   Spot verdict{}, banner{}, prompt{}, receipt{}, choose_again{}, log{};
   float log_width = 204;
   std::size_t log_entries = 3;
@@ -86,9 +87,10 @@ constexpr Plans wide_plans{
                .label_x = 0, .label_width = 0, .low_label_width = 0, .legend = {40, {40, 44}}},
     .figure = {.node_1 = {356, {178, 206}}, .node_3 = {644, {424, 600}}, .radius = {64, 82},
                .label_x = 362, .label_width = 226, .low_label_width = 230,
-               .timer = {860, {168, 212}}, .timer_width = 170, .banner = {500, 42},
+               .timer = {860, {168, 212}}, .timer_width = 170, .power_legend = {210, {520, 716}},
+               .banner = {500, 42},
                .prompt = {352, {286, 440}}, .receipt = {400, {316, 470}},
-               .choose_again = {400, {534, 712}}, .log = {126, {20, 30}},
+               .choose_again = {752, {280, 350}}, .log = {126, {20, 30}},
                .log_width = 196, .client = wide_clients},
     .five_figure = {.node_1 = {400, {146, 176}}, .node_3 = {664, {324, 430}},
                     .node_4 = {500, {436, 620}}, .radius = {48, 60},
@@ -112,7 +114,7 @@ constexpr Plans narrow_plans{
              .timer = {300, 346}, .timer_width = 92, .legend = {12, 388}, .verdict = {195, 64}},
     .bank = {.node_1 = {116, 106}, .node_3 = {274, 258}, .radius = {38, 38},
              .label_x = 100, .label_width = 160, .low_label_width = 160,
-             .timer = {262, 24}, .idle_timer = {282, 338}, .banner = {195, 26}, .prompt = {102, 200},
+             .timer = {262, 24}, .idle_timer = {350, 338}, .banner = {195, 26}, .prompt = {102, 200},
              .receipt = {118, 184}, .choose_again = {274, 321},
              .client = {.feet = {33, 392}, .height = {64, 64}, .is_bust = true,
                         .bubble_side = Side::right, .bubble_width = 80,

@@ -14,11 +14,20 @@ constexpr Color side_colors[] = {Color::peer, Color::conflict};
 struct ContestPlan {
   float tally_x, tally_drop;  // the middle of Node 1's tally, and how far below the node it is
   float tile, label_width, bubble_width;
+  float chip_reach;  // keeps the chip clear of the link to Node 3
 };
-constexpr ContestPlan wide_contest{
-    .tally_x = 140, .tally_drop = 112, .tile = 46, .label_width = 250, .bubble_width = 280};
-constexpr ContestPlan narrow_contest{
-    .tally_x = 62, .tally_drop = 92, .tile = 26, .label_width = 104, .bubble_width = 190};
+constexpr ContestPlan wide_contest{.tally_x = 140,
+                                   .tally_drop = 112,
+                                   .tile = 46,
+                                   .label_width = 250,
+                                   .bubble_width = 280,
+                                   .chip_reach = 30};
+constexpr ContestPlan narrow_contest{.tally_x = 66,
+                                     .tally_drop = 92,
+                                     .tile = 26,
+                                     .label_width = 104,
+                                     .bubble_width = 100,
+                                     .chip_reach = 48};
 
 struct Contest {
   Board& board;
@@ -83,7 +92,7 @@ struct Contest {
   void offer_vote(NodeId rival) const {
     if (!outcome.nodes[rival].is_leaderless()) return;
     const Chip chip{texts::ask_for_votes, board.action_for({texts::ask_ids[rival], {}})};
-    hang_chips(board, token_of(rival), {{chip}, Side::above, 0.6f * seats.radius});
+    hang_chips(board, token_of(rival), {{chip}, Side::above, plan.chip_reach});
   }
 
   void draw_refusal(const Refusal& refusal) const {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <utility>
 
 #include "split_brain_scenario/staging.hpp"
@@ -64,14 +65,15 @@ struct Picture {
   const bool has_verdict =
       plan.verdict && outcome.is_split && outcome.journal.elected && outcome.nodes[0].is_up();
 
-  mutable std::optional<Point> network_label{};
-
   void draw() const {
     draw_partition();
     if (has_rivals) draw_sides(board, outcome, seats());
     for (const auto& [a, b] : links_among(outcome.settings.nodes())) draw_link_between(a, b);
     const bool has_room = !has_receipt || (is_figure && !five && !plan.legend);
-    if (has_room) label_heartbeats();
+    // The story's sentences name that network, but the figure's status line may have moved on.
+    const bool names_power_cut = is_figure && !outcome.nodes_in(Role::down).empty();
+    if (names_power_cut) draw_legend(plan.power_legend, texts::separate_network, Color::conflict);
+    if (has_room && !(names_power_cut && plan.legend)) label_heartbeats();
     for (const int client : {0, 1}) draw_writer(client);
     for (const NodeId node : outcome.all_nodes()) draw_node(node);
     for (const int client : {0, 1}) draw_log_of(client);
@@ -86,7 +88,6 @@ struct Picture {
     if (outcome.in_conflict()) draw_prompt();
     if (plan.choose_again && outcome.is_resolved())
       draw_chip(board, at(plan.choose_again), {texts::choose_again, {{"choose-again", {}}}});
-    if (network_label) label_separate_network(*network_label);
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }
 
@@ -218,17 +219,23 @@ struct Picture {
     }
   }
 
+  void draw_legend(Spot spot, Text words, Color color) const {
+    const Box arrow{spot.x, at(spot).y, 1.5f * em, 0};
+    draw_wire(board, {arrow.left_middle(), arrow.right_middle()}, color);
+    draw_text(board, right_of(arrow), words, color);
+  }
+
   void label_heartbeats() const {
     for (const auto& [a, b] : links_among(outcome.settings.nodes())) {
       if (!has_heartbeat(a, b)) continue;
+      if (plan.legend) {
+        draw_legend(plan.legend, texts::heartbeat, Color::good);
+        return;
+      }
       const Route link = link_route(a, b);
       const Box middle = Box::around(link.at(a == 1 ? 0.6f : 0.5f), em, em);
       Anchor where = a == 1 ? right_of(middle, 0.1f) : left_of(middle, 0.2f) + Point{0, 0.8f * em};
-      if (plan.legend) {
-        const Box arrow{plan.legend.x, at(plan.legend).y, 1.5f * em, 0};
-        draw_wire(board, {arrow.left_middle(), arrow.right_middle()}, Color::good);
-        where = right_of(arrow);
-      } else if (b == 1) {
+      if (b == 1) {
         if (!board.fits(texts::heartbeat, link.length())) continue;
         where = beside(middle, has_verdict ? Side::below : Side::above, 0.2f);
       } else if (a == 0 && (has_heartbeat(1, 2) || has_receipt)) {
@@ -293,7 +300,7 @@ struct Picture {
     }
     const Point size = board.measure(tile.words) + Point{0.8f, 0.5f} * em;
     const Side side = node == 0 ? plan.copy_side : side_of(1)(plan.copy_side);
-    const Box box = board.box_at(beside(token, side, 0.2f), size);
+    const Box box = board.box_at(beside(token, side, 0.1f), size);
     board.box(box, 5, {board.theme().region});  // hides the link behind an empty place
     draw_tile(board, box, tile);
   }
@@ -327,17 +334,6 @@ struct Picture {
     draw_wire(board, above_rim(Route{from, bend, to}.trimmed(radius, radius + 4)), Color::conflict);
     if (outcome.nodes[node].is_up())
       draw_flying_envelope(board, bend, texts::power_off, Color::conflict);
-    else if (is_figure)
-      network_label = bend;
-  }
-
-  // The story's sentences name that network, but the figure's status line may have moved on.
-  void label_separate_network(Point bend) const {
-    const Type type{.color = board.hue(Color::conflict).text, .width = 5.5f * em};
-    const Box spot = Box::around(bend, 0, 0);
-    for (const Anchor& where : {above(spot, 0), Anchor{bend}, left_of(spot), below(spot)}) {
-      if (draw_if_free(board, where, texts::separate_network, type)) return;
-    }
   }
 
   std::string timer_label() const {
@@ -375,24 +371,29 @@ struct Picture {
     }
   }
 
-  // On the narrow board, an entry has no room for a second line. Both logs use the same wording.
+  // On the narrow board, an entry has no room for a second line.
+  bool fits_log(const LogEntry& entry, std::string_view name) const {
+    const float margins = (entry.is_lost ? 1.9f : 0.9f) * em;
+    return board.fits(brief_entry(name, entry.balance), plan.log_width - margins);
+  }
+
+  // Either both logs name the writes, or both name the clients.
   bool names_writes() const {
-    if (!is_figure) return false;
-    const auto fits = [this](const LogEntry& entry) {
-      return !entry.client ||
-             board.fits(brief_entry(entry.name, entry.balance), plan.log_width - 0.9f * em);
-    };
-    return std::all_of(outcome.nodes.begin(), outcome.nodes.end(), [&fits](const NodeState& node) {
-      const std::size_t shown = std::min<std::size_t>(node.log.size(), 3);
-      return std::all_of(node.log.end() - static_cast<std::ptrdiff_t>(shown), node.log.end(), fits);
-    });
+    for (const NodeState& node : outcome.nodes) {
+      const std::size_t hidden = node.log.size() - std::min(node.log.size(), plan.log_entries);
+      for (const LogEntry& entry : std::span{node.log}.subspan(hidden)) {
+        if (entry.client && !fits_log(entry, entry.name)) return false;
+      }
+    }
+    return is_figure;
   }
 
   std::string logged_write(const LogEntry& entry) const {
     if (!entry.is_committed)
       return fill(texts::uncommitted_entry, {{"balance", money(entry.balance)}});
-    if (!entry.client || names_writes()) return brief_entry(entry.name, entry.balance);
-    return brief_entry(texts::people[*entry.client], entry.balance);
+    std::string_view name = entry.name;
+    if (entry.client && !names_writes()) name = texts::people[*entry.client].view();
+    return fits_log(entry, name) ? brief_entry(name, entry.balance) : money(entry.balance);
   }
 
   Color color_of(const LogEntry& entry, std::size_t index) const {
@@ -616,14 +617,26 @@ struct Picture {
                                                     {"second", money(outcome.node_of(1).balance)}});
     const Size size = board.shrunk_to_fit(either, 2 * plan.prompt.x - em, {Size::heading}).size;
     const Box values = draw_text(board, below(question, 0), either, Color::bad, {size});
-    const Box newest =
-        draw_chip(board, below(values), {texts::last_write_wins, {{"resolve-lww", {}}}});
+    const Box newest = draw_chip(board, below(draw_timestamps(values)),
+                                 {texts::last_write_wins, {{"resolve-lww", {}}}});
     const touch::Action save{{"resolve-manual", {}}};
     if (!asks_balance && board.offers(save.command)) {
       asks_balance = draw_asking_chip(board, below(newest, 0.7f), {texts::manual_resolution, save});
       return;
     }
-    draw_balance_stepper(below(newest, 0.9f), save);
+    draw_balance_stepper(below(newest, 0.7f), save);
+  }
+
+  // Under each balance, what last-write-wins will compare. Returns the row's bounds.
+  Box draw_timestamps(const Box& values) const {
+    const Box row = Box::around(Point{values.bottom_middle()} + Point{0, 0.6f * em}, 0, 1.2f * em);
+    for (const int client : {0, 1}) {
+      if (outcome.node_of(client).log.empty()) continue;
+      const std::string time = timestamp_text(outcome.node_of(client).written_at);
+      draw_note(board, beside(row, client == 0 ? Side::left : Side::right, 0.5f),
+                fill(texts::written_at, {{"time", time}}));
+    }
+    return row;
   }
 
   void draw_balance_stepper(const Anchor& where, const touch::Action& save) const {

@@ -248,7 +248,7 @@ TEST_CASE("A conflict shows the timestamps that last-write-wins compares",
   for (const NodeId leader : {0U, 1U}) {
     const Time written_at = scene.model().cluster().log(leader).back().written_at;
     const std::string time = timestamp_text(simulation::to_seconds(written_at));
-    scene.shows({fill(texts::why_written_at, {{"time", time}})});
+    scene.shows({fill(texts::written_at, {{"time", time}})});
   }
   CHECK(timestamp_text(12.049) == "12.05\u00a0s");
 }

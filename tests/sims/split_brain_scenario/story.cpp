@@ -342,7 +342,7 @@ TEST_CASE("The rivals' picture gives the reason for each ending",
     return fill(texts::follows_another, {{"leader", leader}});
   };
   const std::string two_votes = fill(texts::why_votes, {{"count", 2}, {"needed", 3}});
-  const std::string minority = fill(texts::why_minority, {{"count", 2}, {"nodes", 5}});
+  const std::string minority = texts::why_cannot_commit;
   play::check_outcomes(
       "split-brain-scenario",
       {{"rivals", "ask-2 ...", texts::rivals_too_few, {two_votes}},
