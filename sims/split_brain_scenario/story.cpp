@@ -94,6 +94,12 @@ Status resolve_goal(const Attempt& attempt, const SplitBrainScenario& model) {
               {{"balance", balance}, {"write", transaction_of(outcome.first_loser.value_or(0))}});
 }
 
+std::string merge_by_hand(const SplitBrainScenario& model) {
+  // A script takes a number without separators.
+  const std::string balance = std::to_string(model.outcome().correct_balance);
+  return phrase({"manual-balance=", balance, " +600 resolve-manual ..."});
+}
+
 // Whether the election that a client's write came too early for is over.
 bool must_write_again(int client, const Outcome& outcome) {
   const std::optional<ClientWrite>& write = outcome.clients[client].write;
@@ -183,9 +189,8 @@ Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   if (attempt.count("powered-off") == 0)
     return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, model, outcome);
   if (attempt.count("write-confirmed") == 0) return lost(texts::lose_too_late);
-  return outcome.is_split
-             ? note(texts::lose_now_heal, {{"leader", new_leader(outcome)}, {"ann", texts::ann}})
-             : progress(attempt, model, outcome);
+  return outcome.is_split ? note(texts::lose_now_heal, {{"leader", new_leader(outcome)}})
+                          : progress(attempt, model, outcome);
 }
 
 Status explain_lost_vote(const Outcome& outcome) {
@@ -237,8 +242,9 @@ const tasks::Story& story() {
             .controls = "heal,heal-*,resolve-*,manual-balance,choose-again",
             .shows = show(Layout::bank, Part::client_a, Part::client_b, Part::heal_chip),
             .goal = goal<resolve_goal>,
-            .solution = "heal ... +600 resolve-lww ... +2500 choose-again +600 manual-balance=650 "
-                        "+600 resolve-manual ..."},
+            .solution = "heal ... +600 resolve-lww ... +2500 choose-again +600",
+            .solution_ending =
+                [](const SplitBrainScenario& model) { return merge_by_hand(model); }},
            {.texts = texts::tasks::majority(),
             .settings = "promotion=majority",
             .controls = "cut-*,heal,heal-*,write-*",

@@ -223,12 +223,12 @@ Narration sole_leader_news(const Outcome& outcome) {
   return new_leader_news(lacks_majority ? texts::lost_majority : texts::sole_majority, outcome);
 }
 
-// Under a majority quorum, the cuts so far also decide whether the leader can commit.
+// Under a majority quorum, a listener also hears what the cuts so far leave the leader.
 Narration held_timer_news(const Outcome& outcome) {
-  const bool has_quorum_news =
-      outcome.has_policy(Promotion::majority) && outcome.leaders.size() == 1;
-  return plain(joined(has_quorum_news ? sole_leader_news(outcome).status.news : "",
-                      fill(texts::cut_waiting, {{"nodes", names_of(outcome.leaderless_nodes())}})));
+  const std::string status =
+      fill(texts::cut_waiting, {{"nodes", names_of(outcome.leaderless_nodes())}});
+  if (!outcome.has_policy(Promotion::majority) || outcome.leaders.size() != 1) return plain(status);
+  return {.status = {status}, .spoken = joined(sole_leader_news(outcome).status.news, status)};
 }
 
 // Requires a refusal.
@@ -270,16 +270,18 @@ Narration write_news(Text sentence, const Outcome& outcome) {
 // A listener hears the two balances, which the status line leaves to the picture.
 Narration conflict_news(const Outcome& outcome) {
   const auto& [ann, ben] = outcome.clients;
-  std::string status =
-      fill(texts::ben_wrote_last, {{"balance", money(outcome.journal.opening_balance)},
-                                   {"ann", texts::ann},
-                                   {"out", money(ann.total)},
-                                   {"ben", texts::ben},
-                                   {"in", money(ben.total)},
-                                   {"client", texts::people[outcome.last_writer]}});
+  const std::string totals =
+      fill(texts::conflict_totals, {{"balance", money(outcome.journal.opening_balance)},
+                                    {"ann", texts::ann},
+                                    {"out", money(ann.total)},
+                                    {"ben", texts::ben},
+                                    {"in", money(ben.total)}});
   // A write that the heal overtook is in neither total.
-  if (outcome.latest_writer && is_failure(outcome.writes.back().fate))
-    status = joined(status, fill(texts::came_too_late, {{"write", outcome.writes.back().name}}));
+  const bool was_overtaken = outcome.latest_writer && is_failure(outcome.writes.back().fate);
+  const std::string status = joined(
+      totals, was_overtaken
+                  ? fill(texts::came_too_late, {{"write", outcome.writes.back().name}})
+                  : fill(texts::ben_wrote_last, {{"client", texts::people[outcome.last_writer]}}));
   return {.status = {status}, .spoken = joined(about_conflict(outcome), status)};
 }
 

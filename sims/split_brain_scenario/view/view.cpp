@@ -189,7 +189,8 @@ struct Picture {
     const Text words = outcome.cuts.size() > 1 ? texts::heal_all : texts::heal_here;
     Side side = a == 1 ? Side::right : Side::above;
     if (b == 1) side = Side::below;
-    offer(Box::around(link_route(a, b).at(0.5f), em, 1.7f * em),
+    const float below_copy = shows_copies && a == 1 ? 0.5f * em : 0;
+    offer(Box::around(link_route(a, b).at(0.5f) + Point{0, below_copy}, em, 1.7f * em),
           {words, {{"heal", {}}, texts::heal}}, side);
   }
 
@@ -300,7 +301,9 @@ struct Picture {
     }
     const Point size = board.measure(tile.words) + Point{0.8f, 0.5f} * em;
     const Side side = node == 0 ? plan.copy_side : side_of(1)(plan.copy_side);
-    const Box box = board.box_at(beside(token, side, 0.1f), size);
+    // Below Node 1, it keeps clear of the Heal chip.
+    const Flush flush = node == 0 && side == Side::below ? Flush::end : Flush::center;
+    const Box box = board.box_at(beside(token, side, 0.1f, flush), size);
     board.box(box, 5, {board.theme().region});  // hides the link behind an empty place
     draw_tile(board, box, tile);
   }
@@ -474,7 +477,12 @@ struct Picture {
                                                    .is_bust = plan.client.is_bust});
     if (is_figure) offer_write(client, person.bounds);
     if (is_figure) board.text(below(person.bounds, 0.35f), texts::people[client]);
-    if (plan.logs_replace_writes) return;
+    if (plan.logs_replace_writes) {
+      // No log has a write that the heal overtook.
+      if (is_sent && outcome.in_conflict() && is_failure(fate))
+        draw_reply(client, below(person.bounds, 3.8f));
+      return;
+    }
     if (offers_chip(client)) {
       offer(person.bounds,
             {about_client(sends[client], client, account),

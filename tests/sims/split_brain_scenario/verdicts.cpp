@@ -73,7 +73,7 @@ void check_description(const play::Figure& figure, const LogCluster& cluster) {
     CHECK_THAT(description, HasSentence(texts::balance_in_list,
                                         {{"node", node_name(node)}, {"balance", balance}}));
     const bool has_balances = figure.session().navigator().current_task() != "rivals";
-    if (figure.is_drawn() && has_balances) CHECK(figure.shows(balance));
+    if (figure.is_drawn() && has_balances && cluster.up(node)) CHECK(figure.shows(balance));
   }
   if (const NodeSet leaders = cluster.leaders(); !leaders.empty()) {
     CHECK_THAT(description, HasSentence(texts::who_leads,
