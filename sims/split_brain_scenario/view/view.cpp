@@ -188,7 +188,7 @@ struct Picture {
     const auto [a, b] = outcome.cuts.front();
     const Text words = outcome.cuts.size() > 1 ? texts::heal_all : texts::heal_here;
     Side side = a == 1 ? Side::right : Side::above;
-    if (b == 1) side = Side::below;
+    if (b == 1 || (a == 0 && shows_copies)) side = Side::below;
     const float below_copy = shows_copies && a == 1 ? 0.5f * em : 0;
     offer(Box::around(link_route(a, b).at(0.5f) + Point{0, below_copy}, em, 1.7f * em),
           {words, {{"heal", {}}, texts::heal}}, side);

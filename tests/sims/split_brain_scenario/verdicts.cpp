@@ -189,7 +189,9 @@ TEST_CASE("Split-Brain's third goal is won once no log has the acknowledged writ
     pause_after(figure, "start-timeout", 24);
     return [&figure] {
       const LogCluster& cluster = sim_in(figure).cluster();
-      const auto has_entry = [&cluster](NodeId node) { return !cluster.log(node).empty(); };
+      const auto has_entry = [&cluster](NodeId node) {
+        return !cluster.log(node).empty() && cluster.log(node).front().write == 1;
+      };
       return !cluster.writes().empty() && cluster.writes()[0].confirmed &&
              nodes_where(cluster, has_entry).empty();
     };
