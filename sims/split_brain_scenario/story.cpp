@@ -239,7 +239,7 @@ const tasks::Story& story() {
             .start = "partition ...",
             .carry =
                 [](const SplitBrainScenario& model) { return same_partition(model, "+17000"); },
-            .controls = "heal,heal-*,resolve-*,manual-balance,choose-again",
+            .controls = "heal,heal-*,resolve-lww,resolve-manual,manual-balance,choose-again",
             .shows = show(Layout::bank, Part::client_a, Part::client_b, Part::heal_chip),
             .goal = goal<resolve_goal>,
             .solution = "heal ... +600 resolve-lww ... +2500 choose-again +600",
