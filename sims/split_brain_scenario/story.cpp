@@ -12,6 +12,7 @@ namespace {
 using namespace tasks;
 
 constexpr int cuts_among_five = 3;
+constexpr Budget rewirings{"cut-*,heal-*", 3};
 
 // The narrator's news, unless that would take the place of a puzzle's rules.
 Status progress(const Attempt& attempt, const SplitBrainScenario& model, const Outcome& outcome) {
@@ -91,6 +92,12 @@ Status resolve_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   }
   return miss(texts::resolve_dropped,
               {{"balance", balance}, {"write", transaction_of(outcome.first_loser.value_or(0))}});
+}
+
+std::string merge_by_hand(const SplitBrainScenario& model) {
+  // A script takes a number without separators.
+  const std::string balance = std::to_string(model.outcome().correct_balance);
+  return phrase({"manual-balance=", balance, " +600 resolve-manual ..."});
 }
 
 // Whether the election that a client's write came too early for is over.
@@ -182,9 +189,30 @@ Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   if (attempt.count("powered-off") == 0)
     return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, model, outcome);
   if (attempt.count("write-confirmed") == 0) return lost(texts::lose_too_late);
-  return outcome.is_split
-             ? note(texts::lose_now_heal, {{"leader", new_leader(outcome)}, {"ann", texts::ann}})
-             : progress(attempt, model, outcome);
+  return outcome.is_split ? note(texts::lose_now_heal, {{"leader", new_leader(outcome)}})
+                          : progress(attempt, model, outcome);
+}
+
+Status explain_lost_vote(const Outcome& outcome) {
+  if (!outcome.refusal) return lost(texts::rivals_too_few);
+  return lost(texts::rivals_refused, {{"node", node_name(outcome.refusal->voter)}});
+}
+
+// One failed vote ends the attempt, because its higher term could then depose Node 1 for no visible reason.
+Status rivals_goal(const Attempt& attempt, const SplitBrainScenario& model) {
+  const Outcome& outcome = model.outcome();
+  if (attempt.count("not-elected") > 0) return explain_lost_vote(outcome);
+  const bool is_spent = attempt.count(rewirings.counts) == rewirings.most;
+  if (!outcome.journal.elected)
+    return is_spent && !outcome.is_voting() ? miss(texts::rivals_spent) : Status{};
+  for (const NodeId rival : {1U, 0U}) {
+    if (!outcome.nodes[rival].lacks_majority) continue;
+    const std::size_t reached = outcome.nodes[rival].reaches.size();
+    if (!is_spent) return note(texts::rivals_elected);
+    return lost(texts::rivals_short, {{"node", node_name(rival)}, {"reached", reached}});
+  }
+  if (outcome.leaders.size() > 1) return note(texts::rivals_both_reach);
+  return won(texts::rivals_result, {{"node", names_of(outcome.shared_nodes())}});
 }
 
 }  // namespace
@@ -211,11 +239,12 @@ const tasks::Story& story() {
             .start = "partition ...",
             .carry =
                 [](const SplitBrainScenario& model) { return same_partition(model, "+17000"); },
-            .controls = "heal,heal-*,resolve-*,manual-balance,choose-again",
+            .controls = "heal,heal-*,resolve-lww,resolve-manual,manual-balance,choose-again",
             .shows = show(Layout::bank, Part::client_a, Part::client_b, Part::heal_chip),
             .goal = goal<resolve_goal>,
-            .solution = "heal ... +600 resolve-lww ... +2500 choose-again +600 manual-balance=650 "
-                        "+600 resolve-manual ..."},
+            .solution = "heal ... +600 resolve-lww ... +2500 choose-again +600",
+            .solution_ending =
+                [](const SplitBrainScenario& model) { return merge_by_hand(model); }},
            {.texts = texts::tasks::majority(),
             .settings = "promotion=majority",
             .controls = "cut-*,heal,heal-*,write-*",
@@ -230,34 +259,46 @@ const tasks::Story& story() {
             .correct = 2,
             .goal = goal<fence_goal>,
             .solution = "cut-1-2 +500 cut-1-3 ... write-a ..."}},
-      .puzzles = {{.texts = texts::tasks::depose(),
-                   .settings = "promotion=majority&nodes=5&by-hand=true",
-                   .controls = "cut-*,start-timeout",
-                   .shows = show(Layout::nodes),
-                   .goal = goal<depose_goal>,
-                   .solution = "cut-1-2 +600 cut-1-3 +600 cut-1-4 +900 start-timeout ...",
-                   .budget = {"cut-*", cuts_among_five},
-                   .depth = 4},
-                  {.texts = texts::tasks::triple(),
-                   .settings = "nodes=5&by-hand=true",
-                   .controls = "cut-*,start-timeout",
-                   .shows = show(Layout::nodes),
-                   .goal = goal<triple_goal>,
-                   .solution = "cut-1-2 +600 cut-1-4 +600 cut-2-4 +900 start-timeout ...",
-                   .budget = {"cut-*", cuts_among_five},
-                   .depth = 4},
-                  {.texts = texts::tasks::lose(),
-                   .settings = "promotion=fencing&by-hand=true",
-                   .controls = "cut-*,write-a,start-timeout,heal",
-                   .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::damage),
-                   .goal = goal<lose_goal>,
-                   .solution = "cut-1-2 +700 write-a ... +700 start-timeout ... +2000 heal ...",
-                   .budget = {"cut-*", 1},
-                   .depth = 5}},
+      .puzzles =
+          {{.texts = texts::tasks::depose(),
+            .settings = "promotion=majority&nodes=5&by-hand=true",
+            .controls = "cut-*,start-timeout",
+            .shows = show(Layout::nodes),
+            .goal = goal<depose_goal>,
+            .solution = "cut-1-2 +600 cut-1-3 +600 cut-1-4 +900 start-timeout ...",
+            .budget = {"cut-*", cuts_among_five},
+            .depth = 4},
+           {.texts = texts::tasks::triple(),
+            .settings = "nodes=5&by-hand=true",
+            .controls = "cut-*,start-timeout",
+            .shows = show(Layout::nodes),
+            .goal = goal<triple_goal>,
+            .solution = "cut-1-2 +600 cut-1-4 +600 cut-2-4 +900 start-timeout ...",
+            .budget = {"cut-*", cuts_among_five},
+            .depth = 4},
+           {.texts = texts::tasks::lose(),
+            .settings = "promotion=fencing&by-hand=true",
+            .controls = "cut-*,write-a,start-timeout,heal",
+            .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::copies),
+            .goal = goal<lose_goal>,
+            .solution = "cut-1-2 +700 write-a ... +700 start-timeout ... +2000 heal ...",
+            .budget = {"cut-*", 1},
+            .depth = 5},
+           {.texts = texts::tasks::rivals(),
+            .settings = "promotion=majority&nodes=5&by-hand=true&timeout=30",
+            .start = "cut-1-2 cut-1-5 cut-2-3 cut-2-4 cut-3-4 cut-3-5 cut-4-5",
+            .controls = "cut-1-3,cut-1-4,cut-1-5,cut-2-*,heal-1-3,heal-1-4,heal-1-5,heal-2-*,ask-*",
+            .shows = show(Layout::rivals),
+            .goal = goal<rivals_goal>,
+            .solution = "cut-1-4 +700 heal-2-4 +900 ask-2 ... +1200 heal-1-4 ...",
+            .budget = rewirings,
+            .depth = 4,
+            .is_bonus = true}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill = [](Text text,
                  const SplitBrainScenario& model) { return about_example(text, model.settings()); },
+      .authors_example = "balance,withdrawal,deposit",
       .drawn_controls = "heal,resolve-lww,resolve-manual,manual-balance"};
   return story;
 }
