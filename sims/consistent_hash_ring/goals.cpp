@@ -30,7 +30,7 @@ const tasks::Goals& goals() {
                      .task = texts::goal_join_aim,
                      .judge = [](const ConsistentHashRing& model) { return join_goal(model); },
                      .first_move = "add-node"},
-      .tasks = {"survive", "count-replicas"}};
+      .tasks = {"balance", "count-replicas"}};
   return all;
 }
 

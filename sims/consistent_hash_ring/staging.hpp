@@ -17,9 +17,10 @@ enum class Part {
   rule,         ///< colors those arcs, and says why the key belongs to its owner
   newcomer,     ///< the changed node's keys count as migrated, however often it has been moved
   movable,      ///< the nodes on the ring can be dragged
-  sample,       ///< the 10,000 keys take the place of the labeled ones
+  positions,    ///< the hub says how many positions each node has
   split,        ///< the chip that adds virtual nodes
   failure,      ///< a removed node has crashed, not retired
+  balancing,    ///< the lines, chips and swaps of balancing.hpp
   limit_three,  ///< the most keys that a node may store
   limit_four
 };

@@ -19,11 +19,11 @@ Sample ConsistentHashRing::measure_sample() const {
   Sample sample;
   sample.keys.resize(max_nodes + 1);
   sample.gains.resize(max_nodes + 1);
-  std::vector<Key> keys = placed_keys(ring_, bound_, max_keys);
+  std::vector<Key> keys = placed_keys(ring_, bound_, hashed_keys());
   for (const Key& key : keys) sample.owners.push_back(static_cast<std::uint8_t>(key.owner));
   std::vector<std::uint8_t> earlier = change.kind == Kind::none ? sample.owners : earlier_owners_;
   if (earlier.empty()) {
-    for (const Key& key : placed_keys(earlier_ring_, earlier_bound_, max_keys))
+    for (const Key& key : placed_keys(earlier_ring_, earlier_bound_, hashed_keys()))
       earlier.push_back(static_cast<std::uint8_t>(key.owner));
   }
   for (std::size_t i = 0; i < keys.size(); ++i) {
@@ -48,18 +48,13 @@ Sample ConsistentHashRing::measure_sample() const {
     sample.piles.push_back(pile);
   }
 
-  if (settings_.has_limit()) return sample;
-  if (goal() == Goal::survive && nodes().size() == goal_nodes) {
-    sample.outlines = Sample::Outlines::worst_loss;
-    sample.losses = losses_of(ring_, keys);
-    for (Pile& pile : sample.piles) pile.outline = sample.losses.peaks[pile.node];
-  } else if (change.kind == Kind::vnodes && settings_.vnodes > 1 && !is_load_goal()) {
-    sample.outlines = Sample::Outlines::without_vnodes;
-    for (Pile& pile : sample.piles)
-      pile.outline = std::round(spread_with(1).shares[nodes().index(pile.node)].share * max_keys);
-  }
-  for (const Pile& pile : sample.piles)
+  sample.has_outlines = change.kind == Kind::vnodes && settings_.vnodes >= vnodes_for_outlines &&
+                        !settings_.has_limit();
+  if (!sample.has_outlines) return sample;
+  for (Pile& pile : sample.piles) {
+    pile.outline = std::round(spread_with(1).shares[nodes().index(pile.node)].share * max_keys);
     sample.tallest_outline = std::max(sample.tallest_outline, pile.outline);
+  }
   return sample;
 }
 
@@ -83,7 +78,7 @@ std::vector<Owners> ConsistentHashRing::hash_mod_owners() const {
   const auto after = partitioner(compared_.after);
   std::vector<Owners> owners;
   owners.reserve(outcome_.keys.size());
-  for (const std::string& name : key_names(outcome_.keys.size())) {
+  for (const std::string& name : hashed_keys(outcome_.keys.size())) {
     owners.push_back({before.owner(name), after.owner(name)});
   }
   return owners;
@@ -91,11 +86,11 @@ std::vector<Owners> ConsistentHashRing::hash_mod_owners() const {
 
 const std::vector<distributed::MethodMoves>& ConsistentHashRing::methods() const {
   if (!methods_.empty()) return methods_;
-  methods_ = compare_methods(compared_, key_names());
+  methods_ = compare_methods(compared_, hashed_keys());
   if (outcome_.has_changed_nodes && compared_.joined() && placements_.has(compared_.node.id)) {
     // That comparison puts the new node at its hash.
-    methods_[0].moved = migration(compared_.before, compared_.after, key_names()).moves.size();
-    methods_[0].max_over_mean = key_balance(compared_.after, key_names()).max_over_mean();
+    methods_[0].moved = migration(compared_.before, compared_.after, hashed_keys()).moves.size();
+    methods_[0].max_over_mean = key_balance(compared_.after, hashed_keys()).max_over_mean();
   }
   return methods_;
 }
@@ -103,7 +98,7 @@ const std::vector<distributed::MethodMoves>& ConsistentHashRing::methods() const
 const distributed::Balance& ConsistentHashRing::spread_with(int vnodes) const {
   spreads_.resize(max_vnodes + 1);
   distributed::Balance& spread = spreads_[static_cast<std::size_t>(vnodes)];
-  if (spread.shares.empty()) spread = distributed::key_balance(ring_with(vnodes), key_names());
+  if (spread.shares.empty()) spread = distributed::key_balance(ring_with(vnodes), hashed_keys());
   return spread;
 }
 

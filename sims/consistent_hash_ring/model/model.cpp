@@ -11,23 +11,13 @@ namespace microsims::ring_sim {
 
 namespace {
 
-constexpr Named copies_kept[] = {
-    {"1", texts::copies_1}, {"2", texts::copies_2}, {"3", texts::copies_3}};
-constexpr Named load_limits[] = {
-    {"none", texts::limit_none}, {"1.25", texts::limit_tight}, {"2", texts::limit_loose}};
-constexpr Named layouts[] = {{"hashed", texts::layout_hashed},
-                             {"lopsided", texts::layout_lopsided},
-                             {"alternating", texts::layout_alternating},
-                             {"interleaved", texts::layout_interleaved}};
 constexpr Placements layout_placements[] = {
     {},
     {{{{150}, {270}, {330}, {360}}}},
     {{{{30}, {110}, {160}, {270}, {310}}}},
-    {{{{310, 330}, {10, 110}, {70, 200}, {30, 270}, {130, 250}}}}};
-constexpr Placements bunched_in_threes{{{{20}, {50}, {90}, {200}, {230}, {260}}}};
-// D and E each have their two tokens side by side. Any loss is safe once they split the two long arcs.
-constexpr Placements nearly_safe{
-    {{{360, 120}, {210, 30}, {270, 150}, {180, 170}, {90, 80}, {300, 60}}}};
+    {{{{310, 330}, {10, 110}, {70, 200}, {30, 270}, {130, 250}}}},
+    {{{{90}, {180}, {210}, {240}}}},
+    {}};
 constexpr double limits[] = {0, 1.25, 2};
 constexpr Milliseconds settle_time = 400ms;  // after the last key has landed
 
@@ -37,6 +27,12 @@ std::string unused_name(distributed::Generator& rng, const std::vector<std::stri
     for (int i = 0; i < 4; ++i) name += "0123456789abcdef"[distributed::uniform_below(rng, 16)];
     if (std::find(names.begin(), names.end(), name) == names.end()) return name;
   }
+}
+
+// The specification fixes four. A smaller ring, and the one that is there to lose a node, can spare one.
+NodeId fixed_nodes_for(const Settings& settings) {
+  if (settings.nodes <= min_nodes) return min_nodes - 1;
+  return settings.positions == Settings::Positions::bunched ? 3 : 4;
 }
 
 }  // namespace
@@ -55,173 +51,29 @@ ConsistentHashRing::ConsistentHashRing(std::uint64_t seed) : seed_(seed) {
   declare();
 }
 
-// Links apply their values in this order.
-void ConsistentHashRing::declare() {
-  declare_figure();
-  declare_removals();
-  declare_options();
-  declare_starting_ring();
-  declare_touches();
-  const auto show_ring = [this] {
-    outcome_.demo = Demo::none;
-    outcome_.demo_left = 0ms;
-  };
-  controls_.button("show-ring", texts::show_ring, show_ring)
-      .shown(Shown::in_scene)
-      .when([this] { return outcome_.is_comparing(); }, texts::shows_ring);
-  controls_.button("rejoin-node", texts::rejoin, MarkKind::heal, [this] { join_at_hash(spare()); })
-      .shown(Shown::never)
-      .when([this] { return can_add(); }, texts::ring_is_full);
-}
-
-void ConsistentHashRing::declare_figure() {
-  controls_.slider("vnodes", texts::vnodes, settings_.vnodes, {1, max_vnodes, 1})
-      .shown(Shown::main)
-      .effect(Effect::applies_from_now_on)
-      .on_change([this] {
-        rebuild_ring(Kind::vnodes);
-        choose_counted_keys();
-      });
-  controls_.button("add-node", texts::add_node, MarkKind::heal, [this] { add_node(); })
-      .shown(Shown::main)
-      .when([this] { return can_add(); }, texts::ring_is_full);
-  controls_.button("remove-node", texts::remove_node, MarkKind::cut, [this] { remove_node(); })
-      .shown(Shown::main)
-      .when([this] { return can_remove(); }, texts::ring_is_small);
-}
-
-void ConsistentHashRing::declare_removals() {
-  for (NodeId node = 1; node <= default_max_nodes; ++node) {
-    const auto is_here = [this, node] { return nodes().contains(node); };
-    controls_
-        .button(removal_id(node), fill(texts::remove_this, {{"node", node_label(node)}}),
-                MarkKind::cut, [this, node] { remove(node); })
-        .shown(Shown::in_scene)
-        .when([this, is_here] { return can_remove() && is_here(); },
-              [is_here] { return is_here() ? texts::ring_is_small : texts::not_on_ring; });
-  }
-}
-
-// These are in the figure's menu.
-void ConsistentHashRing::declare_options() {
-  controls_.choice("replicas", texts::copies, settings_.copies, copies_kept)
-      .effect(Effect::applies_from_now_on)
-      .on_change([this] {
-        settings_.counted = Settings::Counted::shown;  // the sample isn't replicated
-        preview_.reset();
-        note_piles();
-      });
-  controls_.choice("bound", texts::limit, settings_.limit, load_limits)
-      .effect(Effect::applies_from_now_on)
-      .on_change([this] { rebuild_ring(Kind::bound); });
-  const auto counted = [this] {
-    return std::string_view{counts_sample() ? "background" : "shown"};
-  };
-  const auto count = [this](std::string_view id) {
-    settings_.counted = id == "shown" ? Settings::Counted::shown : Settings::Counted::background;
-    slider_chose_sample_ = false;
-    preview_.reset();
-  };
-  const std::vector<Option> options{{"shown", texts::keys_automatic},
-                                    {"background", texts::keys_10000}};
-  // Declared after the controls that change it, so that a link's value wins.
-  controls_.choice("histogram", texts::histogram, options, counted, count)
-      .effect(Effect::changes_view)
-      .why_irrelevant = [this] { return is_load_goal() ? texts::keys_are_given : Text{}; };
-}
-
-// These have no Effect, because Reset would then keep their values, and with them the nodes that were added.
-void ConsistentHashRing::declare_starting_ring() {
-  controls_.slider("nodes", texts::nodes, settings_.nodes, {fixed_nodes, max_nodes, 1})
-      .shown(Shown::never)
-      .on_change([this] {
-        starting_nodes_ = settings_.nodes;
-        restart();
-      });
-  controls_.slider("keys", texts::keys, settings_.keys, {8, max_keys, 1})
-      .shown(Shown::never)
-      .on_change([this] {
-        restart();
-        if (slider_chose_sample_) choose_counted_keys();
-      });
-  // Declared after "keys", since its range depends on it.
-  controls_.slider("follow-key", texts::follow_key, settings_.followed_key, {})
-      .shown(Shown::in_scene)
-      .range = [this] {
-    return Range{0, static_cast<double>(outcome_.keys.size()), 1};
-  };
-  controls_
-      .button("compare-hash-mod", texts::compare_hash_mod, [this] { start_demo(Demo::hash_mod); })
-      .shown(Shown::in_scene)
-      .when([this] { return outcome_.change.is_membership() && !outcome_.is_migrating(); },
-            texts::needs_change);
-  controls_.choice("layout", texts::layout, settings_.positions, layouts)
-      .shown(Shown::never)
-      .on_change([this] { restart(); });
-}
-
-void ConsistentHashRing::declare_touches() {
-  controls_
-      .button("find-owner", texts::find_owner, MarkKind::read,
-              [this] { pick(probe(outcome_.found).owner); })
-      .shown(Shown::never)
-      .when([this] { return !outcome_.is_migrating(); }, texts::needs_settled_node);
-  for (NodeId node = 1; node <= Placements::nodes; ++node) {
-    controls_
-        .button(phrase({"pick-", node}), fill(texts::pick_this, {{"node", node_label(node)}}),
-                MarkKind::read, [this, node] { pick(node); })
-        .shown(Shown::in_scene)
-        .when([this, node] { return nodes().contains(node) && !outcome_.is_migrating(); },
-              texts::needs_settled_node);
-    for (unsigned token = 0; token < Placements::tokens; ++token) declare_placement(node, token);
-  }
-}
-
-void ConsistentHashRing::declare_placement(NodeId node, unsigned token) {
-  const Text label = token == 0 ? texts::place_this : texts::place_second;
-  const auto range = [] { return Range{0, 360, Placements::step}; };
-  const auto chosen = [this, node, token]() -> double {
-    return nodes().contains(node) ? placements_.degrees[node - 1][token] : 0;
-  };
-  const auto choose = [this, node, token](double degrees) {
-    place(node, token, static_cast<int>(degrees));
-  };
-  const auto can_place = [this, node, token] {
-    if (nodes().contains(node)) return static_cast<int>(token) < settings_.vnodes;
-    return token == 0 && can_add();
-  };
-  controls_
-      .slider(placement_id(node, token), fill(label, {{"node", node_label(node)}}), range, chosen,
-              choose)
-      .shown(Shown::in_scene)
-      .when(can_place, texts::no_such_position);
-}
-
 void ConsistentHashRing::restart() {
-  restart_with(layout_placements[static_cast<int>(settings_.positions)]);
-}
-
-void ConsistentHashRing::restart_with(const Placements& placements) {
   rng_ = distributed::Generator{seed_}.split();
   name_rng_ = distributed::Generator{seed_};
   // Even the largest ring has a name to spare, for preview_join().
-  names_ = {"", "node:1", "node:2", "node:3", "node:4"};
-  while (names_.size() <= max_nodes + 1) names_.push_back(unused_name(name_rng_, names_));
+  hashed_nodes_ = {"", "node:1", "node:2", "node:3", "node:4"};
+  while (hashed_nodes_.size() <= max_nodes + 1)
+    hashed_nodes_.push_back(unused_name(name_rng_, hashed_nodes_));
+  for (NodeId node = 1; hashes_own_nodes() && node <= max_nodes + 1; ++node)
+    hashed_nodes_[node] = names_.node(node);
   has_left_.reset();
+  fixed_nodes_ = fixed_nodes_for(settings_);
   node_limit_ = settings_.nodes <= default_max_nodes ? default_max_nodes : max_nodes;
-  placements_ = placements;
+  placements_ = layout_placements[static_cast<int>(settings_.positions)];
   distributed::Nodes members;
   for (NodeId number = 1; number <= settings_.nodes; ++number)
-    members.add({.id = number, .name = names_[number]});
+    members.add({.id = number, .name = hashed_nodes_[number]});
   set_ring(placements_.ring_of(members, settings_.vnodes));
   spreads_.clear();
   outcome_.total_migrated = 0;
+  outcome_.peak_before_split = 0;
+  outcome_.swaps = 0;
   outcome_.keys.resize(static_cast<std::size_t>(settings_.keys));
   settings_.followed_key = std::min(settings_.followed_key, settings_.keys);
-  forget_change();
-}
-
-void ConsistentHashRing::forget_change() {
   outcome_.has_changed_nodes = false;
   preview_join();
   outcome_.change = {};
@@ -229,9 +81,14 @@ void ConsistentHashRing::forget_change() {
   note_piles();
 }
 
+std::span<const std::string> ConsistentHashRing::hashed_keys(std::size_t count) const {
+  const bool has_own = hashes_own_names() && names_.has_own_keys();
+  return has_own ? names_.own_keys().first(count) : key_names(count);
+}
+
 // Ten keys are too few to show the load evening out, so count 10,000 until the slider is back.
 void ConsistentHashRing::choose_counted_keys() {
-  if (settings_.vnodes > 1 && outcome_.has_named_keys()) {
+  if (settings_.vnodes >= vnodes_for_sample && outcome_.has_named_keys()) {
     slider_chose_sample_ |= settings_.counted == Settings::Counted::shown;
     settings_.counted = Settings::Counted::background;
   } else if (std::exchange(slider_chose_sample_, false)) {
@@ -240,9 +97,11 @@ void ConsistentHashRing::choose_counted_keys() {
 }
 
 // A new node may reuse the letter of one that has left, but not its name, which would give it the same position.
+// An author's name is on show, so its node goes back to where that name hashes.
 void ConsistentHashRing::add_node() {
   const NodeId node = spare();
-  if (has_left_[node]) names_[node] = unused_name(name_rng_, names_);
+  if (has_left_[node] && !hashes_own_nodes())
+    hashed_nodes_[node] = unused_name(name_rng_, hashed_nodes_);
   join_at_hash(node);
 }
 
@@ -251,26 +110,18 @@ void ConsistentHashRing::join_at_hash(NodeId node) {
   change_nodes(Kind::joined, node);
 }
 
-// Picks a random node that is not fixed. Those sort after the fixed ones. The last goal is about any
-// loss, so a lucky pick would leave a ring that looks fine beside a failed attempt.
+// Picks a random node that is not fixed. Those sort after the fixed ones.
 void ConsistentHashRing::remove_node() {
-  if (goal() == Goal::survive && sample().losses.worst != 0) {
-    remove(sample().losses.worst);
-    return;
-  }
   const auto first = std::find_if(nodes().begin(), nodes().end(),
-                                  [](const Node& node) { return !is_fixed(node.id); });
+                                  [this](const Node& node) { return !is_fixed(node.id); });
   const auto count = static_cast<std::uint32_t>(nodes().end() - first);
   remove(first[distributed::uniform_below(rng_, count)].id);
+  outcome_.change.was_random = true;
 }
 
 void ConsistentHashRing::remove(NodeId node) {
-  const bool was_within_goal = is_within_goal();
-  const NodeId worst_loss = goal() == Goal::survive ? sample().losses.worst : 0;
   has_left_[node] = true;
   change_nodes(Kind::left, node);
-  outcome_.change.was_within_goal = was_within_goal;
-  outcome_.change.worst_loss = worst_loss;
 }
 
 void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
@@ -289,11 +140,37 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
   start_migration();
 }
 
+// The lost node returns, and each node gets a second token halfway along its own arc. So no key changes owners
+// until tokens are swapped.
+void ConsistentHashRing::split_nodes() {
+  change_nodes(Kind::joined, spare());
+  outcome_.peak_before_split = sample().most;
+  outcome_.swaps = 0;
+  for (const Node& node : nodes()) {
+    const Arc arc = arc_of(ring_, node.id);
+    const auto middle =
+        static_cast<int>(std::lround(Ring::degrees(arc.start + (arc.end - arc.start) / 2)));
+    placements_.degrees[node.id - 1][1] = middle == 0 ? 360 : middle;
+  }
+  settings_.vnodes = 2;
+  rebuild_ring(Kind::vnodes);
+  spreads_.clear();
+}
+
+void ConsistentHashRing::swap_tokens(NodeId one, NodeId other) {
+  std::swap(placements_.degrees[one - 1][1], placements_.degrees[other - 1][1]);
+  ++outcome_.swaps;
+  set_ring(ring_with(settings_.vnodes));
+  if (!outcome_.has_changed_nodes) preview_join();
+  outcome_.change = {.kind = Kind::swapped, .node = one, .partner = other};
+  start_migration();
+}
+
 void ConsistentHashRing::pick(NodeId node) {
   const Probe sought = probe(outcome_.found);
   const auto mark = [&](const char* id, Text sentence) {
     record_.mark(now(), MarkKind::read, id,
-                 fill(sentence, {{"node", node_label(node)}, {"key", key_label(sought.index)}}));
+                 fill(sentence, {{"node", names_.node(node)}, {"key", names_.key(sought.index)}}));
   };
   outcome_.picked = node;
   if (node != sought.owner) {
@@ -323,7 +200,7 @@ void ConsistentHashRing::set_ring(Ring ring) {
 
 // `kind` is `joined` or `left`.
 void ConsistentHashRing::change_nodes(Kind kind, NodeId number) {
-  const Node node{.id = number, .name = names_[number]};
+  const Node node{.id = number, .name = hashed_nodes_[number]};
   outcome_.has_changed_nodes = true;
   compare(ring_, node, kind);
   set_ring(compared_.after);
@@ -335,7 +212,7 @@ void ConsistentHashRing::change_nodes(Kind kind, NodeId number) {
   change.neighbors = kind == Kind::left ? compared_.heirs()
                                         : distributed::MembershipChange{ring_, node, false}.heirs();
   change.by_hash_mod =
-      static_cast<int>(compared_.moved_by_hash_mod(key_names(outcome_.keys.size())));
+      static_cast<int>(compared_.moved_by_hash_mod(hashed_keys(outcome_.keys.size())));
   start_migration();
 }
 
@@ -360,7 +237,7 @@ void ConsistentHashRing::compare(const Ring& before, const Node& node, Kind kind
 }
 
 void ConsistentHashRing::preview_join() {
-  compare(ring_, {.id = spare(), .name = names_[spare()]}, Kind::joined);
+  compare(ring_, {.id = spare(), .name = hashed_nodes_[spare()]}, Kind::joined);
 }
 
 // Assigns the keys on the current ring, and returns how many changed owners.
@@ -371,7 +248,7 @@ int ConsistentHashRing::place_keys() {
   outcome_.demo = Demo::none;
   outcome_.clock = outcome_.ends = outcome_.demo_left = 0ms;
   outcome_.arrived = 0;
-  std::vector<Key> keys = placed_keys(ring_, bound_, outcome_.keys.size());
+  std::vector<Key> keys = placed_keys(ring_, bound_, hashed_keys(outcome_.keys.size()));
   int changed = 0;
   for (std::size_t i = 0; i < keys.size() && outcome_.change.kind != Kind::none; ++i) {
     keys[i].from = outcome_.keys[i].owner;
@@ -387,7 +264,7 @@ void ConsistentHashRing::start_migration() {
   spreads_.clear();
   change.moved = place_keys();
   outcome_.total_migrated += change.moved;
-  if (!is_load_goal()) schedule_moves();  // the sample's keys change owners at once
+  schedule_moves();
   if (settings_.vnodes == 1 && !settings_.has_limit()) {
     change.handover = arc_of(change.kind == Kind::left ? compared_.before : ring_, change.node);
     change.neighbor = change.handover->neighbor;
@@ -488,7 +365,7 @@ void ConsistentHashRing::note_landings(Milliseconds before) {
     ++outcome_.arrived;
     if (moved > max_named_keys) continue;
     record_.mark(began + keys[i].lands, MarkKind::write, "key-moved",
-                 describe_move(texts::key_moved, outcome_, i));
+                 describe_move(texts::key_moved, i));
   }
   if (outcome_.arrived > arrived_before) note_piles();
   if (!is_due(last)) return;
@@ -509,7 +386,7 @@ std::vector<NodeId> ConsistentHashRing::replicas_of(const Key& key) const {
 
 Probe ConsistentHashRing::probe(int found) const {
   const std::size_t index = found == 0 ? 61 : 89;
-  return {placed_keys(ring_, 0, index + 1).back(), index};
+  return {placed_keys(ring_, 0, hashed_keys(index + 1)).back(), index};
 }
 
 Turnover ConsistentHashRing::turnover() const {
@@ -519,16 +396,17 @@ Turnover ConsistentHashRing::turnover() const {
   return {change.node == 0 ? change.reassigned : outcome_.arrived, all};
 }
 
-bool ConsistentHashRing::is_within_goal() const {
-  if (!is_load_goal()) return false;
-  if (goal() == Goal::balance) return sample().most <= goal_load();
-  return sample().outlines == Sample::Outlines::worst_loss &&
-         sample().tallest_outline <= goal_load();
+std::string ConsistentHashRing::describe_move(Text sentence, std::size_t index) const {
+  const Key& key = outcome_.keys[index];
+  return fill(sentence, {{"key", names_.key(index)},
+                         {"from", names_.node(key.from)},
+                         {"to", names_.node(key.owner)}});
 }
 
 bool ConsistentHashRing::is_overloaded(NodeId node, int limit) const {
-  return limit > 0 && !outcome_.is_migrating() && !counts_sample() && nodes().contains(node) &&
-         outcome_.stored_at(node) > limit;
+  if (limit == 0 || !nodes().contains(node)) return false;
+  if (counts_sample()) return sample().keys[node] > limit;
+  return !outcome_.is_migrating() && outcome_.stored_at(node) > limit;
 }
 
 std::optional<int> ConsistentHashRing::capacity() const {

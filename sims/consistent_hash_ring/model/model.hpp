@@ -11,8 +11,8 @@
 // that it can be watched. Changing the virtual nodes or the load limit rebuilds the ring and
 // reassigns its keys instantly.
 //
-// model.cpp has the controls and what they do, outcome.hpp what happened, measurements.cpp what is worked
-// out only on demand, and report.cpp the metrics and state().
+// controls.cpp has the controls, model.cpp what they do, outcome.hpp what happened, measurements.cpp what is
+// worked out only on demand, and report.cpp the metrics and state().
 
 #include <bitset>
 #include <memory>
@@ -22,6 +22,7 @@
 
 #include "consistent_hash_ring/model/names.hpp"
 #include "consistent_hash_ring/model/outcome.hpp"
+#include "consistent_hash_ring/model/own_names.hpp"
 #include "consistent_hash_ring/model/placements.hpp"
 #include "partition/balance.hpp"
 #include "partition/membership_change.hpp"
@@ -34,7 +35,8 @@ struct Settings {
   enum class Counted { shown, background };
   enum class Copies { one, two, three };
   enum class Limit { none, tight, loose };
-  enum class Positions { hashed, lopsided, alternating, interleaved };
+  /// Only `named` hashes the author's names. The others hash ours, so that a task or a scenario keeps its ring.
+  enum class Positions { hashed, lopsided, alternating, interleaved, bunched, named };
 
   int vnodes = 1;
   Copies copies = Copies::one;
@@ -65,6 +67,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   const Settings& settings() const { return settings_; }
   const Outcome& outcome() const { return outcome_; }
+  const Names& names() const { return names_; }
   /// The first call after a change hashes 10,000 keys.
   const Sample& sample() const;
 
@@ -79,7 +82,10 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   /// The node that would join next.
   NodeId spare() const;
   bool can_add() const { return nodes().size() < node_limit_; }
-  bool can_remove() const { return nodes().size() > fixed_nodes; }
+  /// Remove Node never picks one of the first this many nodes, and the ring never has fewer.
+  NodeId fixed_nodes() const { return fixed_nodes_; }
+  bool is_fixed(NodeId node) const { return node <= fixed_nodes_; }
+  bool can_remove() const { return nodes().size() > fixed_nodes_; }
   /// The nodes that store a key: its owner, then the next distinct nodes clockwise.
   std::vector<NodeId> replicas_of(const Key& key) const;
   /// The key to find after `found` correct picks. The first is just past a node, and the second is
@@ -88,31 +94,21 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   // Which keys are counted. The counter, the histogram and the words all count the same ones.
 
-  bool counts_sample() const {
-    return is_load_goal() || settings_.counted == Settings::Counted::background;
-  }
+  bool counts_sample() const { return settings_.counted == Settings::Counted::background; }
+  /// Whether the sample is counted only because the slider is high.
+  bool slider_chose_sample() const { return slider_chose_sample_; }
   const std::vector<Pile>& piles() const {
     return counts_sample() ? sample().piles : outcome_.piles;
   }
   /// The last change in those keys. Outside the sample, a key is counted when it lands.
   Turnover turnover() const;
-  /// Whether a node stores more than `limit` keys once they have all landed. 0 means no limit.
+  /// Whether a node stores more than `limit` of them, once they have all landed. 0 means no limit.
   bool is_overloaded(NodeId node, int limit) const;
   /// The most of them that a node may own, if there is a load limit.
   std::optional<int> capacity() const;
 
-  // The figure's goals.
-
-  Goal goal() const { return Goal::none; }
-  /// Whether the goal is about the sample, which then takes the place of the labeled keys.
-  bool is_load_goal() const { return goal() == Goal::balance || goal() == Goal::survive; }
-  /// The most that such a goal lets a node have.
-  int goal_load() const { return goal() == Goal::balance ? balanced_load : survivable_load; }
-  bool exceeds_goal(NodeId node) const {
-    return is_load_goal() && sample().keys[node] > goal_load();
-  }
-  /// Whether no node exceeds it, and in the last goal, whether none would after any one loss.
-  bool is_within_goal() const;
+  /// Fills in a sentence about the key at this index, and its owners before and after the last change.
+  std::string describe_move(Text sentence, std::size_t index) const;
 
   // Previews of a move.
 
@@ -153,22 +149,29 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void declare_figure();
   void declare_removals();
   void declare_options();
+  void declare_names();
   void declare_starting_ring();
   void declare_touches();
   void declare_placement(NodeId node, unsigned token);
+  void declare_splitting();
+  void label_controls();
 
   void restart();
-  void restart_with(const Placements& placements);
-  void forget_change();
   void choose_counted_keys();
   void add_node();
   void join_at_hash(NodeId node);
   void remove_node();
   void remove(NodeId node);
   void place(NodeId node, unsigned token, int degrees);
+  void split_nodes();
+  void swap_tokens(NodeId one, NodeId other);
   void pick(NodeId node);
   void start_demo(Demo demo);
 
+  bool hashes_own_names() const { return settings_.positions == Settings::Positions::named; }
+  bool hashes_own_nodes() const { return hashes_own_names() && names_.has_own_nodes(); }
+  /// The names that place the first keys.
+  std::span<const std::string> hashed_keys(std::size_t count = max_keys) const;
   Ring ring_with(int vnodes) const { return placements_.ring_of(nodes(), vnodes); }
   void set_ring(Ring ring);
   void change_nodes(Kind kind, NodeId number);
@@ -184,14 +187,15 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   Sample measure_sample() const;
 
   Settings settings_;
+  Names names_;
   Outcome outcome_;
 
   std::uint64_t seed_;
   distributed::Generator rng_{0};  // picks the nodes to remove
   distributed::Generator name_rng_{0};
-  std::vector<std::string> names_;  // indexed by node number
+  std::vector<std::string> hashed_nodes_;  // indexed by node number
   std::bitset<max_nodes + 2> has_left_;
-  NodeId starting_nodes_ = settings_.nodes;
+  NodeId fixed_nodes_ = 0;
   NodeId node_limit_ = default_max_nodes;
   bool slider_chose_sample_ = false;
   Placements placements_;

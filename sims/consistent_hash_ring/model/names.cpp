@@ -1,5 +1,7 @@
 #include "consistent_hash_ring/model/names.hpp"
 
+#include <algorithm>
+
 namespace microsims::ring_sim {
 
 std::string node_label(NodeId node) {
@@ -26,6 +28,10 @@ std::string removal_id(NodeId node) {
   return phrase({"remove-node-", node});
 }
 
+std::string swap_id(NodeId one, NodeId other) {
+  return phrase({"swap-", std::min(one, other), "-", std::max(one, other)});
+}
+
 Text method_name(std::size_t method) {
   constexpr Text names[] = {texts::this_ring, texts::method_rendezvous, texts::method_maglev,
                             texts::method_jump, texts::method_hash_mod};
@@ -38,13 +44,6 @@ std::string degrees_text(Hash point) {
 
 std::string counter_text(Turnover turnover) {
   return fill(texts::counter, {{"moved", turnover.moved}, {"all", turnover.all}});
-}
-
-std::string describe_move(Text sentence, const Outcome& outcome, std::size_t index) {
-  const Key& key = outcome.keys[index];
-  return fill(
-      sentence,
-      {{"key", key_label(index)}, {"from", node_label(key.from)}, {"to", node_label(key.owner)}});
 }
 
 }  // namespace microsims::ring_sim

@@ -1,5 +1,6 @@
 #pragma once
-// What nodes, keys and positions are called, in the history, the status line and the scene alike.
+// Our own names for nodes, keys and positions, and the ids of their controls. To call a node or a key what
+// the page calls it, use ConsistentHashRing::names().
 
 #include <span>
 #include <string>
@@ -23,13 +24,13 @@ std::span<const std::string> key_names(std::size_t count = max_keys);
 std::string placement_id(NodeId node, unsigned token);
 /// The id of the button that removes a node: "remove-node-5".
 std::string removal_id(NodeId node);
+/// The id of the button that swaps two nodes' second tokens, in either order: "swap-1-3".
+std::string swap_id(NodeId one, NodeId other);
 /// The name of the scheme at this index in ConsistentHashRing::methods().
 Text method_name(std::size_t method);
 /// A position on the ring in whole degrees: "142°".
 std::string degrees_text(Hash point);
 /// "Keys migrated: 3 / Total keys: 10"
 std::string counter_text(Turnover turnover);
-/// Fills in a sentence about the key at this index, and its owners before and after the last change.
-std::string describe_move(Text sentence, const Outcome& outcome, std::size_t index);
 
 }  // namespace microsims::ring_sim

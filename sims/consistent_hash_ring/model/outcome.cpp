@@ -2,17 +2,16 @@
 
 #include <algorithm>
 
-#include "consistent_hash_ring/model/names.hpp"
 #include "partition/bounded_loads.hpp"
 
 namespace microsims::ring_sim {
 
-std::vector<Key> placed_keys(const distributed::Ring& ring, double bound, std::size_t count) {
+std::vector<Key> placed_keys(const distributed::Ring& ring, double bound,
+                             std::span<const std::string> names) {
   std::optional<distributed::BoundedLoads<>> bounded;
-  const auto names = key_names(count);
   if (bound > 0) bounded.emplace(ring, bound).add({names.begin(), names.end()});
   std::vector<Key> keys;
-  keys.reserve(count);
+  keys.reserve(names.size());
   for (const std::string& name : names) {
     const Hash point = ring.scheme().of_key(name);
     auto [token, owner] = ring.next(point);
@@ -39,23 +38,21 @@ float Outcome::demo_progress(Demo which) const {
   return static_cast<float>(1 - seconds_of(demo_left) / seconds_of(duration_of(demo)));
 }
 
-Losses losses_of(const distributed::Ring& ring, const std::vector<Key>& keys) {
-  Losses losses{.peaks = std::vector<double>(max_nodes + 1)};
+NodeId worst_loss(const distributed::Ring& ring, const std::vector<Key>& keys) {
+  NodeId worst = 0;
+  int highest = 0;
   for (const distributed::Node& gone : ring.nodes()) {
     distributed::Ring rest = ring;
     rest.leave(gone.id);
-    double loads[max_nodes + 1] = {};
+    int loads[max_nodes + 1] = {};
     for (const Key& key : keys)
       ++loads[key.owner == gone.id ? rest.owner_of_hash(key.point) : key.owner];
-    for (const distributed::Node& node : rest.nodes()) {
-      if (loads[node.id] > losses.peaks[losses.heir]) {
-        losses.worst = gone.id;
-        losses.heir = node.id;
-      }
-      losses.peaks[node.id] = std::max(losses.peaks[node.id], loads[node.id]);
-    }
+    const int peak = *std::max_element(std::begin(loads), std::end(loads));
+    if (peak <= highest) continue;
+    highest = peak;
+    worst = gone.id;
   }
-  return losses;
+  return worst;
 }
 
 }  // namespace microsims::ring_sim

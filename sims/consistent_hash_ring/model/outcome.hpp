@@ -8,6 +8,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
+#include <string>
 #include <vector>
 
 #include "consistent_hash_ring/model/placements.hpp"
@@ -19,11 +21,12 @@ using distributed::NodeId;
 /// A position on the ring.
 using Hash = distributed::Ring::Point;
 
-/// Nodes are numbered from 1, and a node's id is its number. Remove Node never picks a fixed one.
-constexpr NodeId fixed_nodes = 4;
+/// Nodes are numbered from 1, and a node's id is its number. A ring starts with at least `min_nodes`.
+constexpr NodeId min_nodes = 3;
 constexpr NodeId default_max_nodes = 8;
 constexpr NodeId max_nodes = 64;
 constexpr int max_vnodes = 50;
+constexpr int min_keys = 4;
 /// Also the size of the Sample.
 constexpr int max_keys = 10000;
 /// Up to this many keys are labeled and listed individually.
@@ -32,16 +35,11 @@ constexpr int max_named_keys = 12;
 constexpr Milliseconds arc_handover = 700ms;
 constexpr Milliseconds departure = 1100ms;
 
-enum class Goal { none, join, balance, survive };
-/// The last two goals are about this many nodes, and the most that each may have of the Sample: when they
-/// are balanced by hand, and when one of them has been lost.
-constexpr NodeId goal_nodes = 6;
-constexpr int balanced_load = 2000;
-constexpr int survivable_load = 2800;
-
-inline bool is_fixed(NodeId node) {
-  return node <= fixed_nodes;
-}
+/// As the slider rises, the figure brings in one thing at a time: first the virtual nodes themselves, then the
+/// sample, then its bars without virtual nodes, and last their standard deviation.
+constexpr int vnodes_for_sample = 5;
+constexpr int vnodes_for_outlines = 12;
+constexpr int vnodes_for_deviation = 25;
 
 struct Key {
   Hash point;
@@ -57,27 +55,28 @@ struct Key {
   Hash distance() const { return token - point; }
 };
 
-/// The first `count` keys on a ring, at rest. `bound` limits each load to that multiple of the average,
+/// The keys with these names on a ring, at rest. `bound` limits each load to that multiple of the average,
 /// unless it is 0.
-std::vector<Key> placed_keys(const distributed::Ring& ring, double bound, std::size_t count);
+std::vector<Key> placed_keys(const distributed::Ring& ring, double bound,
+                             std::span<const std::string> names);
 
 /// The last thing that changed the ring.
 struct Change {
-  enum class Kind { none, joined, left, placed, vnodes, bound };
+  enum class Kind { none, joined, left, placed, swapped, vnodes, bound };
   Kind kind = Kind::none;
 
-  // If a node joined, left or was placed.
+  // If a node joined, left, was placed or swapped a token.
   NodeId node = 0;
-  int moved = 0;  // keys that migrate as a result
+  NodeId partner = 0;  // in a swap
+  int moved = 0;       // keys that migrate as a result
   /// Its arc, and the next node clockwise. There are none with virtual nodes or a load limit.
   std::optional<Arc> handover{};
   NodeId neighbor = 0;
 
   // If it joined or left.
-  std::size_t neighbors = 0;     // how many nodes gave up or inherited its arcs
-  int by_hash_mod = 0;           // how many of the same keys hash % N would have moved
-  bool was_within_goal = false;  // just before the node left
-  NodeId worst_loss = 0;         // at that time, in the last goal
+  std::size_t neighbors = 0;  // how many nodes gave up or inherited its arcs
+  int by_hash_mod = 0;        // how many of the same keys hash % N would have moved
+  bool was_random = false;    // Remove Node picked it
 
   // If the ring was rebuilt.
   int reassigned = 0;  // keys that got a new owner
@@ -94,7 +93,7 @@ struct Pile {
   double copies = 0;  // replicas of other nodes' keys
   double lost = 0;
   std::vector<std::size_t> keys{};  // the indices of those that it stores, in that order
-  double outline = 0;               // see Sample::Outlines
+  double outline = 0;               // its keys with one virtual node; see Sample::has_outlines
 
   double owned() const { return kept + gained; }
   double stored() const { return kept + gained + copies; }
@@ -112,9 +111,10 @@ struct Probe : Key {
 struct Outcome {
   std::vector<Key> keys;
   Change change;
-  bool has_changed_nodes = false;    // by any join or removal
-  bool has_dropped_options = false;  // starting the goal turned off replication or the load limit
+  bool has_changed_nodes = false;  // by any join or removal
   int total_migrated = 0;
+  double peak_before_split = 0;  // the most of the sample that a node had when the nodes were split
+  int swaps = 0;
 
   /// The time since the last change. It stops at `ends`, when the migration is over.
   Milliseconds clock = 0ms;
@@ -155,24 +155,12 @@ struct Turnover {
   int all;
 };
 
-/// What losing any one node would do to the others.
-struct Losses {
-  std::vector<double> peaks{};  // the most keys that each node could end up with, by node number
-  NodeId worst = 0;             // the node whose loss leaves the highest of these on `heir`
-  NodeId heir = 0;
-};
-Losses losses_of(const distributed::Ring& ring, const std::vector<Key>& keys);
+/// The node whose loss would leave the most of these keys on one survivor.
+NodeId worst_loss(const distributed::Ring& ring, const std::vector<Key>& keys);
 
 /// The last change's outcome for 10,000 keys, which are enough to show how even the load is. They change
 /// owners at once, and they aren't replicated.
 struct Sample {
-  /// What each pile's outline stands for.
-  enum class Outlines {
-    none,
-    without_vnodes,  ///< its keys with one virtual node, once the slider has chosen several
-    worst_loss       ///< the most keys that it has after the loss of any one other node
-  };
-
   std::vector<double> keys;  // how many each node owns, indexed by node number
   /// How many each gained in a join or a removal. A loss is negative.
   std::vector<double> gains;
@@ -183,9 +171,9 @@ struct Sample {
   NodeId busiest = 0;
   double most = 0;       // the busiest node's keys
   double peak_load = 0;  // the same, as a multiple of the average
-  Outlines outlines = Outlines::none;
+  /// Whether the slider has just chosen so many virtual nodes that the piles are compared with one each.
+  bool has_outlines = false;
   double tallest_outline = 0;
-  Losses losses;  // only with those outlines
 };
 
 /// A key's owners before and after a change.

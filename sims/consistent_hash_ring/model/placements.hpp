@@ -13,7 +13,8 @@ struct Placements {
   static constexpr unsigned nodes = 8, tokens = 2;
   static constexpr int step = 10;
 
-  /// By node and token, from 10 to 360. A token with 0 is at its hash.
+  /// By node and token, from 10 to 360. A token with 0 is at its hash. One that halves an arc
+  /// can be between two steps.
   std::array<std::array<int, tokens>, nodes> degrees{};
 
   bool has(distributed::NodeId node) const {

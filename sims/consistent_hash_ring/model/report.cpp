@@ -29,7 +29,7 @@ void ConsistentHashRing::state(Json& json) const {
   for (const Key& key : outcome_.keys) ++counts[key.owner];
   json.objects("nodes", distributed::arc_balance(ring_).shares, [&](const distributed::Share& arc) {
     json.member("id", id_of_node(arc.node));
-    json.member("label", node_label(arc.node));
+    json.member("label", names_.node(arc.node));
     json.member("name", nodes().at(arc.node).name);
     json.member("fixed", is_fixed(arc.node));
     json.member("keys", counts[arc.node]);
@@ -39,7 +39,7 @@ void ConsistentHashRing::state(Json& json) const {
   std::size_t i = 0;
   json.objects("keys", outcome_.keys, [&](const Key& key) {
     json.member("id", phrase({"key-", i + 1}));
-    json.member("label", key_label(i++));
+    json.member("label", names_.key(i++));
     json.member("angle", Ring::degrees(key.point));
     json.member("owner", id_of_node(key.owner));
     json.member("moving", outcome_.is_moving(key));

@@ -19,8 +19,9 @@ enum class Situation {
   left,
   node_placed,
   compared_with_hash_mod,
-  load_to_balance,
-  worst_loss,
+  few_vnodes,  // and the labeled keys
+  sample_counted,
+  tokens_swapped,
 };
 
 Situation situation_in(const ConsistentHashRing& model) {
@@ -29,12 +30,13 @@ Situation situation_in(const ConsistentHashRing& model) {
   const Change& change = outcome.change;
   if (change.node == 0 && settings.has_limit()) return Situation::load_limited;
   if (outcome.is_comparing()) return Situation::compared_with_hash_mod;
-  if (model.is_load_goal() && !change.is_membership() && !settings.has_limit())
-    return model.sample().losses.worst != 0 ? Situation::worst_loss : Situation::load_to_balance;
   if (change.kind == Kind::none) return Situation::opening;
+  if (change.kind == Kind::swapped) return Situation::tokens_swapped;
   if (outcome.is_migrating()) return Situation::migrating;
-  if (model.counts_sample() && model.sample().outlines == Sample::Outlines::without_vnodes)
-    return Situation::load_evened;
+  if (change.kind == Kind::vnodes && settings.vnodes > 1) {
+    if (!model.counts_sample()) return Situation::few_vnodes;
+    return model.sample().has_outlines ? Situation::load_evened : Situation::sample_counted;
+  }
   if (change.node == 0) return Situation::keys_reassigned;
   if (change.kind == Kind::placed) return Situation::node_placed;
   return change.kind == Kind::joined ? Situation::joined : Situation::left;
@@ -48,8 +50,8 @@ Narration explained(const std::string& news, std::string_view reason = {}) {
 // Fills in a sentence about the node that joined, left or moved.
 std::string about_change(Text sentence, const ConsistentHashRing& model) {
   const Change& change = model.outcome().change;
-  const std::string neighbor = change.handover ? node_label(change.neighbor) : "";
-  return fill(sentence, {{"node", node_label(change.node)},
+  const std::string neighbor = change.handover ? model.names().node(change.neighbor) : "";
+  return fill(sentence, {{"node", model.names().node(change.node)},
                          {"count", model.turnover().moved},
                          {"all", model.turnover().all},
                          {"giver", neighbor},
@@ -71,21 +73,6 @@ Text result_of_change(const ConsistentHashRing& model, Text with_vnodes, Text wi
   if (model.settings().has_limit() && has_moved_keys) return texts::moved_in_limits;
   if (model.settings().vnodes > 1) return with_vnodes;
   return has_moved_keys ? with_moves : without_moves;
-}
-
-std::string about_busiest_arc(const ConsistentHashRing& model) {
-  if (model.settings().vnodes > 1) return {};
-  const NodeId busiest = model.sample().busiest;
-  const NodeId before = model.ring().next(arc_of(model.ring(), busiest).start).owner;
-  return fill(texts::heard_arc, {{"before", node_label(before)}, {"node", node_label(busiest)}});
-}
-
-// What the last move has done, ahead of how the goal stands.
-std::string about_move_in_goal(const ConsistentHashRing& model) {
-  if (model.outcome().change.kind != Kind::none) return describe_change(model);
-  if (model.outcome().has_dropped_options) return std::string{texts::options_off};
-  return fill(texts::goal_ring,
-              {{"count", model.nodes().size()}, {"vnodes", model.settings().vnodes}});
 }
 
 // A load limit makes exceptions to the rule.
@@ -123,24 +110,30 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
                                                      {"moved", outcome.change.moved},
                                                      {"all", outcome.keys.size()}}),
                        texts::why_remainders);
-    case Situation::load_to_balance:
+    case Situation::few_vnodes:
+      return explained(joined(fill(texts::few_vnodes, {{"count", model.settings().vnodes}}),
+                              describe_change(model)),
+                       rule);
+    case Situation::sample_counted:
       return explained(
-          joined(about_move_in_goal(model),
-                 fill(texts::most_keys, {{"node", node_label(model.sample().busiest)},
-                                         {"most", number_text(model.sample().most, 0)}})),
-          about_busiest_arc(model));
-    case Situation::worst_loss:
-      return explained(joined(about_move_in_goal(model), describe_worst_loss(model)));
+          fill(texts::sample_counted, {{"node", model.names().node(model.sample().busiest)},
+                                       {"most", number_text(model.sample().most, 0)}}),
+          rule);
+    case Situation::tokens_swapped:
+      return explained(describe_change(model));
   }
   return {};
 }
 
 // What the reader may not expect of a control.
-Text side_effect(const ConsistentHashRing& model) {
+std::string side_effect(const ConsistentHashRing& model) {
   const Change& change = model.outcome().change;
   if (model.moving() || model.outcome().is_comparing() || !change.is_membership()) return {};
-  if (change.kind == Kind::left && !model.can_remove()) return texts::at_minimum;
-  if (change.node == change.worst_loss) return texts::was_worst_loss;
+  if (change.was_random)
+    return fill(texts::picked_at_random, {{"first", model.names().node(1)},
+                                          {"last", model.names().node(model.fixed_nodes())}});
+  if (change.kind == Kind::left && !model.can_remove())
+    return fill(texts::at_minimum, {{"count", model.fixed_nodes()}});
   return model.settings().replicas() > 1 ? texts::owners_only : Text{};
 }
 
@@ -153,7 +146,8 @@ void respond_to(std::string_view command, Narration& narration, const Consistent
     narration.spoken = key ? describe_key(model, *key) : std::string{texts::heard_no_key};
     if (key) narration.status.news = *narration.spoken;
   } else if (command == "replicas") {
-    narration.spoken = fill(texts::heard_replicas, {{"count", model.settings().replicas()}});
+    const std::size_t count = model.replicas_of(model.outcome().keys.front()).size();
+    narration.spoken = fill(texts::heard_replicas, {{"count", count}});
     narration.status.news = *narration.spoken;
   } else if (command == "histogram") {
     narration.spoken = describe_range(model);

@@ -23,10 +23,11 @@ std::vector<NodeId> nodes_clockwise(const distributed::Ring& ring) {
   return order;
 }
 
-std::string describe_order(const distributed::Ring& ring) {
+std::string describe_order(const ConsistentHashRing& model) {
+  const distributed::Ring& ring = model.ring();
   std::vector<std::string> labels;
   for (std::size_t i = 0; i < ring.table().size(); ++i)
-    labels.push_back(node_label(ring.table().owner(i)));
+    labels.push_back(model.names().node(ring.table().owner(i)));
   return fill(texts::clockwise_order, {{"nodes", list_of(labels)}});
 }
 
@@ -41,7 +42,7 @@ std::string keys_text(const ConsistentHashRing& model, NodeId node) {
     const Key& key = model.outcome().keys[i];
     if (model.outcome().holder(key) == node)
       keys.push_back(
-          fill(texts::key_at, {{"key", key_label(i)}, {"angle", degrees_text(key.point)}}));
+          fill(texts::key_at, {{"key", model.names().key(i)}, {"angle", degrees_text(key.point)}}));
   }
   return list_of(keys);
 }
@@ -60,7 +61,7 @@ SummaryTable table_of_nodes(const ConsistentHashRing& model) {
   table.headings.push_back(texts::head_owned);
   if (has_keys) table.headings.push_back(texts::keys);
   for (const NodeId node : nodes_clockwise(model.ring())) {
-    std::vector<std::string>& row = table.rows.emplace_back(1, node_label(node));
+    std::vector<std::string>& row = table.rows.emplace_back(1, model.names().node(node));
     if (has_positions) row.push_back(positions_text(model, node));
     row.push_back(number_text(load_of(model, node), 0));
     if (has_keys) row.push_back(keys_text(model, node));
@@ -73,7 +74,7 @@ std::string describe_nodes(const ConsistentHashRing& model) {
   std::vector<std::string> parts;
   for (const NodeId node : nodes_clockwise(model.ring()))
     parts.push_back(
-        fill(texts::owns, {{"node", node_label(node)}, {"count", load_of(model, node)}}));
+        fill(texts::owns, {{"node", model.names().node(node)}, {"count", load_of(model, node)}}));
   return as_sentence(list_of(parts));
 }
 
@@ -94,15 +95,12 @@ SceneSummary summarize(const ConsistentHashRing& model) {
                                      {"all", model.outcome().keys.size()}}));
   add(describe_change(model));
   add(as_sentence(counter_text(model.turnover())));
-  const auto outlines = model.counts_sample() ? model.sample().outlines : Sample::Outlines::none;
-  if (outlines == Sample::Outlines::worst_loss) add(describe_worst_loss(model));
-  if (outlines == Sample::Outlines::without_vnodes) add(describe_evenness(model));
-  if (model.is_load_goal()) add(fill(texts::line_is_at, {{"count", model.goal_load()}}));
+  if (model.counts_sample() && model.sample().has_outlines) add(describe_evenness(model));
   if (const auto key = model.settings().followed()) add(describe_key(model, *key));
   add(joined(
       fill(texts::ring_now, {{"nodes", model.nodes().size()}, {"keys", model.turnover().all}}),
       fill(texts::vnodes_now, {{"count", model.settings().vnodes}})));
-  add(lists_nodes(model) && model.settings().vnodes <= 2 ? describe_order(model.ring())
+  add(lists_nodes(model) && model.settings().vnodes <= 2 ? describe_order(model)
                                                          : describe_range(model));
   return {std::move(items), lists_nodes(model) ? table_of_nodes(model) : SummaryTable{}};
 }
@@ -138,14 +136,14 @@ std::string describe_key(const ConsistentHashRing& model, std::size_t index) {
   const Key& key = model.outcome().keys[index];
   const NodeId first = model.ring().next(key.point).owner;
   std::string words = fill(first == key.owner ? texts::way_of_key : texts::way_past_full_node,
-                           {{"key", key_label(index)},
-                            {"node", node_label(first)},
+                           {{"key", model.names().key(index)},
+                            {"node", model.names().node(first)},
                             {"at", number_text(distributed::Ring::degrees(key.point), 1)},
-                            {"owner", node_label(key.owner)},
+                            {"owner", model.names().node(key.owner)},
                             {"way", number_text(distributed::Ring::degrees(key.distance()), 1)}});
 
   std::vector<std::string> copies;
-  for (const NodeId node : model.replicas_of(key)) copies.push_back(node_label(node));
+  for (const NodeId node : model.replicas_of(key)) copies.push_back(model.names().node(node));
   copies.erase(copies.begin());
   if (!copies.empty()) append(words, {" ", fill(texts::copies_on, {{"nodes", list_of(copies)}})});
   return words;
@@ -159,7 +157,11 @@ std::string describe_change(const ConsistentHashRing& model) {
     return fill(change.kind == Kind::vnodes ? texts::vnodes_migrated : texts::limit_migrated,
                 {{"count", model.turnover().moved}});
   }
-  const std::string event = fill(sentence_for(change.kind), {{"node", node_label(change.node)}});
+  if (change.kind == Kind::swapped)
+    return fill(texts::swapped, {{"node", model.names().node(change.node)},
+                                 {"other", model.names().node(change.partner)}});
+  const std::string event =
+      fill(sentence_for(change.kind), {{"node", model.names().node(change.node)}});
   const int moved = model.counts_sample() ? model.sample().moved : change.moved;
   if (moved == 0) return fill(texts::no_key_moves, {{"change", event}});
   if (model.counts_sample() || (moved > max_named_keys && !outcome.is_migrating()))
@@ -167,7 +169,7 @@ std::string describe_change(const ConsistentHashRing& model) {
   if (outcome.is_migrating()) return fill(texts::under_way, {{"change", event}, {"count", moved}});
   std::vector<std::string> moves;
   for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
-    if (outcome.keys[i].migrates()) moves.push_back(describe_move(texts::move_in_list, outcome, i));
+    if (outcome.keys[i].migrates()) moves.push_back(model.describe_move(texts::move_in_list, i));
   }
   return fill(texts::these_moves, {{"change", event}, {"moves", list_of(moves)}});
 }
@@ -183,13 +185,6 @@ std::string describe_range(const ConsistentHashRing& model) {
   }
   return fill(texts::owns_between,
               {{"fewest", number_text(fewest, 0)}, {"most", number_text(most, 0)}});
-}
-
-std::string describe_worst_loss(const ConsistentHashRing& model) {
-  const Sample& sample = model.sample();
-  return fill(texts::worst_loss, {{"gone", node_label(sample.losses.worst)},
-                                  {"node", node_label(sample.losses.heir)},
-                                  {"most", number_text(sample.tallest_outline, 0)}});
 }
 
 std::string describe_evenness(const ConsistentHashRing& model) {

@@ -22,9 +22,7 @@ std::string describe_key(const ConsistentHashRing& model, std::size_t index);
 std::string describe_change(const ConsistentHashRing& model);
 /// The lowest and the tallest bar.
 std::string describe_range(const ConsistentHashRing& model);
-/// Requires a sample whose outlines are of the worst losses.
-std::string describe_worst_loss(const ConsistentHashRing& model);
-/// Requires a sample whose outlines are of the ring without virtual nodes.
+/// Requires a sample that has outlines.
 std::string describe_evenness(const ConsistentHashRing& model);
 
 // The experiments show these as their findings.

@@ -79,7 +79,7 @@ void draw_buckets(Board& board, const ConsistentHashRing& model) {
       board.box(pile, 8, {0, board.theme().board_edge});
       if (model.outcome().has_changed_nodes) {
         draw_note(board, caption, texts::is_gone);
-        draw_note(board, seat, node_label(node.id));
+        draw_note(board, seat, model.names().mark(node.id));
         continue;
       }
       const std::string add = board.fitting({texts::add_node, texts::add}, pile.width - em);
@@ -95,7 +95,7 @@ void draw_buckets(Board& board, const ConsistentHashRing& model) {
                       pitch));
     draw_server(board, {.at = seat,
                         .radius = std::min(plan.radius, 0.45f * pitch),
-                        .number = node_label(node.id),
+                        .number = model.names().mark(node.id),
                         .hue = &hue});
   }
 
@@ -120,12 +120,14 @@ void draw_buckets(Board& board, const ConsistentHashRing& model) {
       const Point at =
           between(place(owners[i].before, levels[i].x), place(owners[i].after, levels[i].y), gone);
       if (is_flying) {
-        draw_flying_envelope(board, at, key_label(i), Color::write);
+        draw_flying_envelope(board, at, model.names().short_key(i), Color::write);
         continue;
       }
       const Box card = Box::around(at, 0.86f * pitch, unit - 0.25f * em);
       const Hue hue = moves ? board.hue(Color::write) : owner_hue(board.theme(), owners[i].before);
-      draw_key(board, card, key_label(i), hue, moves);
+      draw_key(board, card,
+               board.fitting({model.names().key(i), model.names().short_key(i), ""}, card.width),
+               hue, moves);
     }
   }
 

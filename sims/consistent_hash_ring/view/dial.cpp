@@ -65,16 +65,22 @@ Hue owner_hue(const Theme& theme, NodeId node) {
           .text = mixed(color.fill, theme.text, 0.58f)};
 }
 
+Hue replica_hue(const Theme& theme, NodeId node) {
+  const ImU32 fill = owner_hue(theme, node).fill;
+  return {.fill = mixed(fill, white, 0.62f), .edge = fill, .ink = ink, .text = 0};
+}
+
 void draw_key(Board& board, Box box, std::string_view words, const Hue& hue, bool has_migrated,
-              std::string_view owner) {
+              std::span<const Plate> plates, float plate_width) {
   const Pen::Scope piece = board.piece(box, has_migrated ? Color::write : Color::idle);
+  const float margin = 0.1f * board.em();
   board.box(box, 4, {hue.fill});
-  if (!owner.empty()) {
-    const float width = (0.45f + 0.6f * static_cast<float>(owner.size())) * board.em();
-    const Box end = cut_right(box, width).inset_by(0.1f * board.em());
-    board.box(end, 3, {white});
-    board.text(end.center(), owner, {.color = ink, .is_bold = false});
-    cut_left(box, 0.1f * board.em());
+  Box end = cut_right(box, static_cast<float>(plates.size()) * plate_width);
+  for (const Plate& plate : plates) {
+    const Box cell = cut_left(end, plate_width);
+    const Box face{cell.x, cell.y + margin, cell.width - margin, cell.height - 2 * margin};
+    board.box(face, 3, {plate.hue.fill});
+    board.text(face.center(), plate.mark, {.color = plate.hue.ink, .is_bold = false});
   }
   board.text(box.center(), words, {.color = hue.ink});
 }

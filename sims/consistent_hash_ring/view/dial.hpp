@@ -8,6 +8,8 @@
 //           hub
 
 #include <optional>
+#include <span>
+#include <string>
 #include <vector>
 
 #include "consistent_hash_ring/model/model.hpp"
@@ -39,10 +41,18 @@ void spread_out(std::vector<float>& angles, float radius, cast::Point size);
 /// eight colors differ in lightness too, so that they stay apart with color blindness.
 Hue owner_hue(const Theme& theme, NodeId node);
 
-/// Draws a key as a flat tag in its owner's color. An `owner` is printed at its right end, so that
-/// color isn't the only cue.
+/// The paler color of the replicas that a node stores for others.
+Hue replica_hue(const Theme& theme, NodeId node);
+
+/// Names a node that stores a key, so that color isn't the only cue.
+struct Plate {
+  std::string mark;
+  Hue hue{.fill = cast::white, .edge = 0, .ink = cast::ink, .text = 0};
+};
+
+/// Draws a key as a flat tag in its owner's color, with plates of this width at its right end.
 void draw_key(cast::Board& board, Box box, std::string_view words, const Hue& hue,
-              bool has_migrated, std::string_view owner = "");
+              bool has_migrated, std::span<const Plate> plates = {}, float plate_width = 0);
 
 /// Finds room outside the ring for chips and labels, since hashes decide where the nodes are.
 class Outskirts {

@@ -1,4 +1,4 @@
-// Dragging a node to a position on the ring.
+// Dragging a node to a position on the ring, or onto another to swap the two.
 
 #include <algorithm>
 #include <cmath>
@@ -37,29 +37,55 @@ OtherToken token_after(double from, std::span<const OtherToken> tokens) {
   });
 }
 
-// The destinations for a tap or the keyboard, with their names: the middle of each gap that follows a labeled
-// key. With 10,000 keys, what counts is which arc is split, so they are the middles of the arcs.
-std::map<int, std::string> spots_among(std::span<const OtherToken> tokens,
-                                       std::span<const Key> keys) {
-  std::map<int, std::string> spots;
-  const auto add_spot_after = [&](double from, Text name, const std::string& start) {
+using Spots =
+    std::map<int, std::string>;  // the destinations for a tap or the keyboard, with their names
+
+std::string angle_name(int degrees) {
+  return phrase({degrees % 360, "°"});
+}
+
+// The middle of each gap that follows a labeled key.
+Spots spots_after_keys(const ConsistentHashRing& model, std::span<const OtherToken> tokens) {
+  const std::vector<Key>& keys = model.outcome().keys;
+  Spots spots;
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    const double from = Ring::degrees(keys[i].point);
     const OtherToken next = token_after(from, tokens);
     double gap = clockwise(from, next.degrees);
     for (const Key& key : keys) gap = std::min(gap, clockwise(from, Ring::degrees(key.point)));
     const int degrees = snapped(from + gap / 2);
-    if (clockwise(from, degrees) > gap - 1) return;  // no token fits
-    spots[degrees] = fill(name, {{"angle", phrase({degrees % 360, "°"})},
-                                 {"key", start},
-                                 {"node", node_label(next.node)},
-                                 {"before", start},
-                                 {"after", node_label(next.node)}});
-  };
-  for (std::size_t i = 0; i < keys.size(); ++i)
-    add_spot_after(Ring::degrees(keys[i].point), texts::after_key, key_label(i));
-  if (!keys.empty()) return spots;
-  for (const auto& [from, node] : tokens)
-    add_spot_after(from, texts::between_nodes, node_label(node));
+    if (clockwise(from, degrees) > gap - 1) continue;  // no token fits
+    spots[degrees] = fill(texts::after_key, {{"angle", angle_name(degrees)},
+                                             {"key", model.names().key(i)},
+                                             {"node", model.names().node(next.node)}});
+  }
   return spots;
+}
+
+// With thousands of keys, only the lengths of the arcs count, so the spots are like the hours on a clock.
+Spots spots_around_ring(const ConsistentHashRing& model, std::span<const OtherToken> tokens) {
+  Spots spots;
+  for (int degrees = 30; degrees <= 360; degrees += 30) {
+    const auto is_near = [degrees](const OtherToken& token) {
+      return std::abs(std::remainder(token.degrees - degrees, 360)) < snap;
+    };
+    if (std::any_of(tokens.begin(), tokens.end(), is_near)) continue;
+    spots[degrees] =
+        fill(texts::before_node, {{"angle", angle_name(degrees)},
+                                  {"node", model.names().node(token_after(degrees, tokens).node)}});
+  }
+  return spots;
+}
+
+// Moves the token as the reader does.
+touch::Move carry_token(Board& board, const Dial& dial, Token& token, touch::Movable object) {
+  const touch::Move move = draw_movable(board, std::move(object), [](const touch::Move&) {});
+  token.at = token.at + move.offset;
+  if (move.is_hovered || move.is_lifted) token.at.y -= 0.1f * dial.token;
+  token.is_movable = true;
+  token.is_lifted = move.is_lifted;
+  token.is_dragged = move.is_dragged;
+  return move;
 }
 
 }  // namespace
@@ -90,7 +116,7 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& 
 
   touch::Movable object{.id = id,
                         .label = fill(token.index == 0 ? texts::node_name : texts::node_second,
-                                      {{"node", node_label(token.node)}}),
+                                      {{"node", model.names().node(token.node)}}),
                         .box = dial.face(token.at),
                         .spots = {},
                         .command_at = [&](ImVec2 at) -> std::optional<Command> {
@@ -99,25 +125,40 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& 
                           return Command{id, static_cast<double>(*degrees)};
                         },
                         .why_not_there = texts::drop_on_ring};
-  std::span<const Key> keys;
-  if (!model.counts_sample() && model.outcome().has_named_keys()) keys = model.outcome().keys;
+  const bool has_tags = !model.counts_sample() && model.outcome().has_named_keys();
   TokenDrag drag;
-  for (const auto& [degrees, name] : spots_among(others, keys)) {
+  for (const auto& [degrees, name] :
+       has_tags ? spots_after_keys(model, others) : spots_around_ring(model, others)) {
     if (degrees == current) continue;
     drag.spots.push_back(degrees);
     const Point at = dial.at(static_cast<float>(degrees) * full_turn / 360, dial.radius);
     object.spots.push_back({Box::around(at, 0.9f * dial.token, 0.9f * dial.token),
                             {{id, static_cast<double>(degrees)}, name}});
   }
-  const touch::Move move = draw_movable(board, std::move(object), [](const touch::Move&) {});
-  token.at = token.at + move.offset;
+  const Point home = token.at;
+  const touch::Move move = carry_token(board, dial, token, std::move(object));
   if (move.spot) drag.degrees = drag.spots[*move.spot];
-  if (move.is_dragged) drag.degrees = degrees_at(token.at);
-  if (move.is_hovered || move.is_lifted) token.at.y -= 0.1f * dial.token;
-  token.is_movable = true;
-  token.is_lifted = move.is_lifted;
-  token.is_dragged = move.is_dragged;
+  if (move.is_dragged) drag.degrees = degrees_at(home + move.offset);
   return drag;
+}
+
+void drag_to_swap(Board& board, const ConsistentHashRing& model, const Dial& dial, Token& token,
+                  std::span<const Token> all) {
+  const auto name_of = [&](const Token& each) {
+    return fill(texts::second_at,
+                {{"node", model.names().node(each.node)}, {"angle", degrees_text(each.hash)}});
+  };
+  touch::Movable object{.id = placement_id(token.node, 1),
+                        .label = name_of(token),
+                        .box = dial.face(token.at),
+                        .spots = {},
+                        .why_not_there = texts::drop_on_second};
+  for (const Token& other : all) {
+    if (other.index == 0 || other.node == token.node) continue;
+    object.spots.push_back({dial.face(dial.at(other.angle, dial.orbit())),
+                            {{swap_id(token.node, other.node), {}}, name_of(other)}});
+  }
+  carry_token(board, dial, token, std::move(object));
 }
 
 }  // namespace microsims::ring_sim

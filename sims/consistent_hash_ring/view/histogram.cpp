@@ -2,6 +2,7 @@
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/view/parts.hpp"
+#include "stage/text/figures.hpp"
 
 namespace microsims::ring_sim {
 
@@ -16,11 +17,9 @@ struct Reference {
   ImU32 color = 0;
 };
 
-using Outlines = Sample::Outlines;
-
-Outlines outlines_of(const Board& board, const ConsistentHashRing& model) {
-  const bool has_any = board.has_layout(Layout::specified) && model.counts_sample();
-  return has_any ? model.sample().outlines : Outlines::none;
+bool has_outlines(const Board& board, const ConsistentHashRing& model) {
+  return board.has_layout(Layout::specified) && model.counts_sample() &&
+         model.sample().has_outlines;
 }
 
 Reference reference_of(const Board& board, const ConsistentHashRing& model, double mean) {
@@ -30,11 +29,9 @@ Reference reference_of(const Board& board, const ConsistentHashRing& model, doub
     const Text name = has_copies ? texts::most_without_copies : texts::most;
     return {static_cast<double>(*capacity), fill(name, {{"count", *capacity}}), red};
   }
-  if (const int limit = key_limit(board); limit > 0 && !model.counts_sample())
+  if (const int limit = key_limit(board, model); limit > 0)
     return {static_cast<double>(limit), fill(texts::most, {{"count", limit}}), red};
-  if (const int most = model.goal_load(); model.is_load_goal())
-    return {static_cast<double>(most), fill(texts::goal, {{"count", most}}), red};
-  if (mean == 0 || outlines_of(board, model) != Outlines::none) return {};
+  if (mean == 0 || has_outlines(board, model)) return {};
   return {mean, fill(texts::average, {{"count", number_text(mean, mean < 100 ? 1 : 0)}}),
           board.theme().text_soft};
 }
@@ -53,15 +50,11 @@ struct Histogram {
   float em = board.em();
   float width = std::min(0.84f * pitch, 4.4f * em);
   bool is_figure = board.has_layout(Layout::specified);
-  Outlines outlines = outlines_of(board, model);
+  int limit = key_limit(board, model);
 
   Box span(float x, double from, double keys) const {
     const float height = unit * static_cast<float>(keys);
     return {x - width / 2, floor - unit * static_cast<float>(from) - height, width, height};
-  }
-
-  Hue pale(const Hue& hue) const {
-    return {mixed(hue.fill, board.theme().region, 0.65f), 0, board.theme().text, 0};
   }
 
   // Where the piles are too narrow, their labels are left out.
@@ -77,15 +70,18 @@ struct Histogram {
       const bool is_orange =
           !is_copy && (is_figure ? model.outcome().is_moving(key) : key.migrates());
       Hue hue = is_orange ? board.hue(Color::write) : own;
-      if (is_copy) hue = pale(owner_hue(board.theme(), key.owner));
+      if (is_copy) hue = replica_hue(board.theme(), pile.node);
       Box block = span(x, level, 1);
       cut_top(block, std::max(1.f, 0.09f * unit));
       // Virtual nodes below the ring leave a short figure no room for labels, so no figure has them.
       const bool is_crowded = is_figure && model.settings().vnodes > 1;
       const bool has_label = !is_crowded && block.height >= em && width >= 2.1f * em;
-      draw_key(board, block, has_label ? key_label(pile.keys[i]) : "", hue, is_orange);
+      const Names& names = model.names();
+      const std::string label =
+          board.fitting({names.key(pile.keys[i]), names.short_key(pile.keys[i]), ""}, width);
+      draw_key(board, block, has_label ? label : "", hue, is_orange);
     }
-    if (const int limit = key_limit(board); model.is_overloaded(pile.node, limit)) {
+    if (model.is_overloaded(pile.node, limit)) {
       const Pen::Scope noun = board.as_noun(Color::bad);
       board.box(span(x, limit, pile.stored() - limit).inset_by(-1), 4,
                 {0, board.hue(Color::bad).fill, 0.2f * em});
@@ -96,11 +92,6 @@ struct Histogram {
 
   void draw_outline(const Pile& pile, float x, const Hue& own) const {
     const double excess = pile.outline - pile.stored();
-    if (outlines == Outlines::worst_loss && excess > 0) {
-      const Box inherited = span(x, pile.stored(), excess);
-      const Hue& hue = board.hue(pile.outline > model.goal_load() ? Color::bad : Color::good);
-      board.box(inherited, 0, {mixed(board.theme().region, hue.fill, 0.22f)});
-    }
     if (excess > 0) {
       draw_dashed_cap(board, span(x, pile.stored(), excess).inset_by(1), board.theme().text);
     } else {
@@ -126,7 +117,7 @@ struct Histogram {
       const Pen::Scope noun = board.as_noun(noun_color);
       board.box({x - width / 2, floor - height, width, height}, 0, {paint});
     };
-    draw_up_to("stored ", pile.stored(), pale(own).fill, Color::idle);
+    draw_up_to("stored ", pile.stored(), replica_hue(board.theme(), pile.node).fill, Color::idle);
     // A new node's whole bar would be orange, and no longer match its arcs.
     draw_up_to("owned ", pile.owned(),
                pile.gained > 0 && pile.kept > 0 ? board.hue(Color::write).fill : own.fill,
@@ -136,13 +127,16 @@ struct Histogram {
 
   // The count goes below the axis, clear of the dashes. If the node's name doesn't fit
   // beside it, the name goes on the bar.
-  void label_below(const Pile& pile, float x, const Hue& own, bool is_lowered) const {
-    const std::string node = node_label(pile.node);
-    const std::string count = number_text(pile.stored(), 0);
-    const Anchor foot = below(span(x, 0, 0), is_lowered ? 1.35f : 0.25f);
-    const ImU32 color = model.exceeds_goal(pile.node) ? board.hue(Color::bad).text : own.text;
-    if (pitch >= 4.3f * em) {
-      board.text(foot, phrase({node, ": ", count}), {.color = color});
+  void label_below(const Pile& pile, float x, const Hue& own) const {
+    const std::string node = model.names().mark(pile.node);
+    const std::string count = localize_number(number_text(pile.stored(), 0));
+    const Anchor foot = below(span(x, 0, 0), 0.25f);
+    const ImU32 color =
+        model.is_overloaded(pile.node, limit) ? board.hue(Color::bad).text : own.text;
+    // The bars are alike, whatever their counts.
+    if (board.fits(phrase({model.names().node(pile.node), ": 0,000"}), pitch - 0.2f * em) &&
+        pitch >= 4.6f * em) {
+      board.text(foot, phrase({model.names().node(pile.node), ": ", count}), {.color = color});
       return;
     }
     board.text(foot, count, {.color = color, .is_bold = false});
@@ -151,12 +145,12 @@ struct Histogram {
       write(above(bar, 0.1f), node, own.text);
       return;
     }
-    const Box plate = Box::around({x, floor - 0.6f * em}, em, em);
+    const Box plate = Box::around({x, floor - 0.6f * em}, std::max(em, board.measure(node).x), em);
     board.box(plate, 0, {own.fill});
     board.text(plate.center(), node, {.color = own.ink});
   }
 
-  void draw(const Pile& pile, float x, bool is_odd) const {
+  void draw(const Pile& pile, float x) const {
     const Hue own = owner_hue(board.theme(), pile.node);
     if (pile.lost > 0) {
       // Tinted like the arc that these keys were on.
@@ -167,16 +161,17 @@ struct Histogram {
       draw_dashed_cap(board, lost.inset_by(1), orange.text);
     }
     has_blocks ? draw_blocks(pile, x, own) : draw_bar(pile, x, own);
-    if (outlines != Outlines::none) draw_outline(pile, x, own);
-    // Beside the ring, the counts of a goal's narrow bars take two rows.
-    if (!has_blocks && (has_room_for_counts() || model.is_load_goal())) {
-      label_below(pile, x, own, is_odd && !has_room_for_counts());
+    if (has_outlines(board, model)) draw_outline(pile, x, own);
+    if (!has_blocks && has_room_for_counts()) {
+      label_below(pile, x, own);
       return;
     }
-    const std::string node = node_label(pile.node);
-    const std::string label =
-        has_blocks ? phrase({node, ": ", number_text(pile.stored(), 0)}) : node;
-    const bool is_hot = model.is_overloaded(pile.node, key_limit(board));
+    const std::string node = model.names().node(pile.node);
+    const std::string count = has_blocks ? phrase({": ", number_text(pile.stored(), 0)}) : "";
+    const std::string mark = model.names().mark(pile.node);
+    // "1: 3" would pass for a ratio.
+    const std::string label = board.fitting({node + count, node, mark}, pitch - 5);
+    const bool is_hot = model.is_overloaded(pile.node, limit);
     write(below(span(x, 0, 0), 0.25f), label, is_hot ? board.hue(Color::bad).text : own.text);
   }
 };
@@ -184,8 +179,10 @@ struct Histogram {
 std::string histogram_title(const Board& board, const ConsistentHashRing& model) {
   if (!model.counts_sample())
     return model.settings().replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
-  // The theory is about random positions and no load limit.
-  if (!board.has_layout(Layout::specified) || model.is_load_goal() || model.settings().has_limit())
+  // The theory is about random positions and no load limit. The slider brings it in last.
+  const bool is_early =
+      model.slider_chose_sample() && model.settings().vnodes < vnodes_for_deviation;
+  if (!board.has_layout(Layout::specified) || is_early || model.settings().has_limit())
     return texts::per_node;
   const double mean = max_keys / static_cast<double>(model.nodes().size());
   return fill(texts::deviation, {{"measured", number_text(mean * model.variation(), 0)},
@@ -220,10 +217,8 @@ struct LegendEntry {
 void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
                  const Reference& reference) {
   std::vector<LegendEntry> entries{{histogram_title(board, model)}};
-  if (const Outlines outlines = outlines_of(board, model); outlines != Outlines::none) {
-    const Text name = outlines == Outlines::worst_loss ? texts::after_loss : texts::with_one_each;
-    entries.push_back({std::string{name}, LegendEntry::Swatch::outline, board.theme().text});
-  }
+  if (has_outlines(board, model))
+    entries.push_back({texts::with_one_each, LegendEntry::Swatch::outline, board.theme().text});
   if (!reference.name.empty())
     entries.push_back({reference.name, LegendEntry::Swatch::line, reference.color});
   const LegendEntry& last = entries.back();
@@ -258,8 +253,7 @@ void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
 void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& legend, Box plot) {
   const std::vector<Pile>& piles = model.piles();
   double total = 0, tallest = 0;
-  const Outlines outlines = outlines_of(board, model);
-  const double tallest_outline = outlines != Outlines::none ? model.sample().tallest_outline : 0;
+  const double tallest_outline = has_outlines(board, model) ? model.sample().tallest_outline : 0;
   for (const Pile& pile : piles) {
     total += pile.stored();
     tallest = std::max(tallest, pile.stored() + pile.lost);
@@ -276,8 +270,8 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
   const bool has_headroom = !board.has_layout(Layout::specified) && plot.height > 6 * em;
   double top = std::max({tallest, tallest_outline, reference.keys});
   if (has_headroom && !has_blocks) top = std::max(top, 0.47 * total);
-  // A goal's line holds still while a drag changes the bars, unless one outgrows the chart.
-  if (model.is_load_goal()) top = std::max(top, 0.35 * total);
+  // The line holds still while a drag changes the bars, unless one outgrows the chart.
+  if (board.shows(Part::balancing)) top = std::max(top, 0.6 * total);
   const auto count = static_cast<int>(piles.size());
   const Histogram histogram{.board = board,
                             .model = model,
@@ -291,16 +285,16 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
     const float y = histogram.span(0, 0, reference.keys).y;
     board.dashes({{plot.x, y}, {plot.right(), y}}, reference.color, width, 0.2f * em, 0.3f * em);
   };
-  if (reference.keys > 0 && !model.is_load_goal()) draw_reference(1.5f);
+  if (reference.keys > 0 && !board.shows(Part::balancing)) draw_reference(1.5f);
   for (int i = 0; i < count; ++i) {
     const Point middle = row(count, whole.center(), histogram.pitch)[i];
-    histogram.draw(piles[i], middle.x, i % 2 == 1);
+    histogram.draw(piles[i], middle.x);
     // The status line quotes the tallest outline.
-    if (outlines == Outlines::without_vnodes && piles[i].outline == tallest_outline)
+    if (tallest_outline > 0 && piles[i].outline == tallest_outline)
       histogram.label_outline(piles[i], middle.x);
   }
-  // A goal goes over the bars, to show which ones it cuts.
-  if (model.is_load_goal()) draw_reference(2.5f);
+  // This line goes over the bars, to show which ones it cuts.
+  if (board.shows(Part::balancing)) draw_reference(2.5f);
   board.line({{plot.x, plot.bottom() + 1}, {plot.right(), plot.bottom() + 1}},
              board.theme().text_soft, 1.5f);
 }

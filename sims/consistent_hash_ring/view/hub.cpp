@@ -1,5 +1,8 @@
 // What is written in the middle of the ring.
 
+#include <algorithm>
+
+#include "consistent_hash_ring/balancing.hpp"
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/view/parts.hpp"
 
@@ -9,19 +12,35 @@ using namespace cast;
 
 namespace {
 
+// How wide a line through the middle can be before it meets a key.
+float hub_width(const Board& board, const Dial& dial) {
+  float width = dial.radius;
+  while (width > 6 * board.em() &&
+         !board.is_free(Box::around(dial.center, width, 4.4f * board.em())))
+    width -= 0.25f * board.em();
+  return width;
+}
+
+// A line that has to give way to the keys.
+void write_if_free(Board& board, const Anchor& at, std::string_view words, const Type& type) {
+  if (board.is_free(board.box_at(at, board.measure(words, type)).inset_by(0.1f * board.em())))
+    board.text(at, words, type);
+}
+
 // A number, and the line above or below it that says what it is.
 Box write(Board& board, const Dial& dial, std::string_view number, Side side,
           std::string_view meaning, ImU32 color = 0) {
-  const Box box =
-      board.text(dial.center - outward(side) * (0.6f * board.em()), number,
-                 board.shrunk_to_fit(number, 0.92f * dial.radius, {Size::figure, color}));
-  board.text(beside(box, side, 0), meaning, {.width = dial.radius, .is_bold = false});
+  const float width = hub_width(board, dial);
+  const Box box = board.text(dial.center - outward(side) * (0.6f * board.em()), number,
+                             board.shrunk_to_fit(number, 0.92f * width, {Size::figure, color}));
+  write_if_free(board, beside(box, side, 0), meaning, {.width = width, .is_bold = false});
   return box;
 }
 
-Box write_hash(Board& board, const Dial& dial, std::size_t key, Hash hash) {
+Box write_hash(Board& board, const ConsistentHashRing& model, const Dial& dial, std::size_t key,
+               Hash hash) {
   return write(board, dial, degrees_text(hash), Side::above,
-               fill(texts::hash_of, {{"key", key_label(key)}}));
+               fill(texts::hash_of, {{"key", model.names().key(key)}}));
 }
 
 void write_count(Board& board, const Dial& dial, Turnover keys, Text what) {
@@ -50,32 +69,133 @@ void draw_positions(Board& board, const Dial& dial, int now) {
   if (has_chip) draw_chip(board, below(words), split);
 }
 
-// The counter breaks after its slash, in the languages that have one. Returns its bounds.
-Box write_counter(Board& board, const ConsistentHashRing& model, Point at, float width) {
-  const Turnover keys = model.turnover();
-  const bool has_moved = keys.moved > 0 || model.outcome().is_migrating();
-  std::string first = counter_text(keys);
-  const std::size_t slash = first.find(" / ");
-  const std::string second = slash == first.npos ? "" : first.substr(slash + 3);
-  if (slash != first.npos) first.resize(slash + 2);
-  Type type = board.shrunk_to_fit(first, width,
-                                  {Size::heading, has_moved ? board.hue(Color::write).text : 0});
-  const bool wraps = !board.fits(first, width + board.em(), type);
-  if (wraps && slash != first.npos) first.replace(slash, 1, "\u00a0");
-  type.width = width + board.em();
-  const float rest = second.empty() ? 0 : board.measure(second, type).y;
-  Box box = board.text(at - Point{0, rest / 2}, first, type);
-  if (!second.empty()) box.height += board.text(below(box, 0), second, type).height;
+// The counter is one line if that fits. Otherwise it breaks after its first colon, so that the slash stays
+// between its two halves.
+std::vector<std::string> counter_lines(Turnover keys, bool is_one_line) {
+  const std::string text = counter_text(keys);
+  for (const std::string_view colon : {": ", "："}) {
+    const std::size_t at = text.find(colon);
+    if (is_one_line || at == text.npos) continue;
+    return {text.substr(0, at + (colon == ": " ? 1 : colon.size())),
+            text.substr(at + colon.size())};
+  }
+  return {text};
+}
+
+// It depends only on the number of keys, so that nothing shifts while they are counted.
+struct CounterShape {
+  bool is_one_line;
+  Type type;
+  Point size{};
+};
+
+CounterShape counter_shape(const Board& board, const ConsistentHashRing& model, const Dial& dial) {
+  const int all = model.turnover().all;
+  const bool has_dots = model.counts_sample() || !model.outcome().has_named_keys();
+  const float width = 2 * (has_dots ? 0.85f * dial.radius : dial.radius) - 2.4f * dial.band();
+  CounterShape shape{.is_one_line = board.fits(counter_text({all, all}), width), .type = {}};
+  const std::vector<std::string> lines = counter_lines({all, all}, shape.is_one_line);
+  shape.type = board.shrunk_to_fit(lines.back(), width, {Size::subhead});
+  shape.type.width = width;
+  for (const std::string& line : lines) {
+    const Point size = board.measure(line, shape.type);
+    shape.size = {std::max(shape.size.x, size.x), shape.size.y + size.y};
+  }
+  return shape;
+}
+
+Box write_counter(Board& board, const ConsistentHashRing& model, const Dial& dial) {
+  CounterShape shape = counter_shape(board, model, dial);
+  if (model.turnover().moved > 0 || model.outcome().is_migrating())
+    shape.type.color = board.hue(Color::write).text;
+  const Box box = Box::around(dial.center, shape.size.x, shape.size.y);
+  Box last{box.x, box.y, box.width, 0};
+  for (const std::string& line : counter_lines(model.turnover(), shape.is_one_line))
+    last = board.text(below(last, 0), line, shape.type);
   return box;
 }
 
-void write_worst_loss(Board& board, const ConsistentHashRing& model, const Box& counter) {
-  const Losses& losses = model.sample().losses;
-  const Type type{.color = board.hue(model.is_within_goal() ? Color::good : Color::bad).text};
-  const std::string load = fill(texts::heir_would_have, {{"node", node_label(losses.heir)},
-                                                         {"count", losses.peaks[losses.heir]}});
-  const Box line = board.text(above(counter, 0.3f), load, type);
-  board.text(above(line, 0), fill(texts::worst, {{"node", node_label(losses.worst)}}), type);
+// Says what the circles on the ring are for: here if there is room, and otherwise in the board's corner.
+void explain_spots(Board& board, const ConsistentHashRing& model, const RingPicture& picture,
+                   const Anchor& at) {
+  const std::string words =
+      fill(texts::pick_spot, {{"node", model.names().node(picture.waiting())}});
+  const Type type{.width = std::max(picture.dial().radius, 7 * board.em()) - board.em(),
+                  .is_bold = false};
+  const bool has_room = board.is_free(board.box_at(at, board.measure(words, type)));
+  write_if_free(board, has_room ? at : inside(board.bounds(), Side::above, 0.2f, Flush::start),
+                words, type);
+}
+
+// The stamp on an overloaded node, with its name above and its load below. Returns the bounds of the stamp.
+Box draw_hot_spot(Board& board, const ConsistentHashRing& model, Point at, NodeId node,
+                  std::string_view load) {
+  const std::string name = fill(texts::node_name, {{"node", model.names().node(node)}});
+  const Box stamp = draw_stamp(board, at, texts::hot_spot);
+  write_if_free(
+      board, above(stamp, 0.1f),
+      board.fitting({name, model.names().node(node)}, stamp.width + board.em(), {Size::subhead}),
+      {Size::subhead});
+  write_if_free(board, below(stamp, 0.1f), load, {.is_bold = false});
+  return stamp;
+}
+
+std::string load_text(const ConsistentHashRing& model, NodeId node) {
+  const int owned = model.outcome().owned_by(node);
+  const int stored = model.outcome().stored_at(node);
+  if (owned == stored) return fill(texts::count_keys, {{"count", stored}});
+  return phrase({owned, " + ", stored - owned, " = ", stored});
+}
+
+void write_heirs(Board& board, const ConsistentHashRing& model, const Dial& dial) {
+  const Change& change = model.outcome().change;
+  write(
+      board, dial, phrase({change.neighbors}), Side::below,
+      fill(texts::heirs, {{"count", change.neighbors}, {"node", model.names().node(change.node)}}),
+      board.hue(Color::write).text);
+}
+
+void draw_balancing(Board& board, const ConsistentHashRing& model, const Dial& dial) {
+  const float em = board.em();
+  const Sample& sample = model.sample();
+  const std::string most = number_text(sample.most, 0);
+  const Point upper = dial.center - Point{0, 1.1f * em};
+  const auto offer = [&](const Box& after, Text words, const char* control) {
+    draw_chip(board, below(after, 0.45f), {words, board.action_for({control, {}})});
+  };
+  switch (balancing_of(model)) {
+    case Balancing::uneven:
+      write(board, dial, most, Side::below,
+            fill(texts::keys_on, {{"node", model.names().node(sample.busiest)}}),
+            board.hue(Color::bad).text);
+      break;
+    case Balancing::even:
+      draw_stamp(board, dial.center, texts::balanced, Color::good);
+      break;
+    case Balancing::ruined:
+      offer(draw_hot_spot(board, model, dial.center - Point{0, 0.5f * em}, sample.busiest, ""),
+            texts::split_in_two, "split-nodes");
+      break;
+    case Balancing::split: {
+      const int left = std::max(0, max_swaps - model.outcome().swaps);
+      const Box number = board.text(upper - Point{0, em}, phrase({left}), {Size::figure});
+      offer(board.text(below(number, -0.2f), fill(texts::swaps_left, {{"count", left}}),
+                       {.is_bold = false}),
+            texts::test_it, "remove-worst");
+      break;
+    }
+    case Balancing::tested: {
+      const Change& change = model.outcome().change;
+      const bool holds = sample.most <= survivable_load;
+      const Box stamp = draw_stamp(board, upper, holds ? texts::load_shared : texts::hot_spot,
+                                   holds ? Color::good : Color::bad);
+      board.text(below(stamp, 0.3f),
+                 fill(texts::heir_count,
+                      {{"count", change.neighbors}, {"node", model.names().node(change.node)}}),
+                 {.width = 1.15f * dial.radius, .is_bold = false});
+      break;
+    }
+  }
 }
 
 bool invites_comparison(const ConsistentHashRing& model) {
@@ -99,30 +219,30 @@ void offer_comparison(Board& board, const Box& counter) {
 void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& picture) {
   const Dial& dial = picture.dial();
   const auto& change = model.outcome().change;
+  if (picture.waiting() != 0 && !picture.preview() && !picture.has_spare())
+    return explain_spots(board, model, picture, dial.center);
+  if (board.shows(Part::balancing)) return draw_balancing(board, picture.shown(), dial);
   if (const ConsistentHashRing* preview = picture.preview())
     return write_count(board, dial, preview->turnover(), texts::would_move);
-  if (picture.has_spare() && !board.has_layout(Layout::specified)) return;
+  if (picture.has_spare()) {
+    if (picture.waiting() != 0)
+      explain_spots(board, model, picture, dial.center + Point{0, 2 * board.em()});
+    return;
+  }
   if (const auto& probe = picture.probe()) {
-    const Box hash = write_hash(board, dial, probe->index, probe->point);
+    const Box hash = write_hash(board, model, dial, probe->index, probe->point);
     if (const NodeId missed = model.outcome().missed)
-      draw_stamp(board, below(hash, 0.1f), fill(texts::not_owner, {{"node", node_label(missed)}}));
+      draw_stamp(board, below(hash, 0.1f),
+                 fill(texts::not_owner, {{"node", model.names().mark(missed)}}));
   } else if (const auto key = model.settings().followed()) {
-    write_hash(board, dial, *key, model.outcome().keys[*key].point);
+    write_hash(board, model, dial, *key, model.outcome().keys[*key].point);
   } else if (model.counts_sample() && change.kind == Kind::left) {
-    const std::size_t heirs = change.neighbors;
-    write(board, dial, phrase({heirs}), Side::below,
-          fill(texts::heirs, {{"count", heirs}, {"node", node_label(change.node)}}),
-          board.hue(Color::write).text);
-  } else if (board.shows(Part::sample)) {
+    write_heirs(board, model, dial);
+  } else if (board.shows(Part::positions)) {
     draw_positions(board, dial, model.settings().vnodes);
   } else if (const NodeId node = model.outcome().fullest;
-             change.kind == Kind::left && model.is_overloaded(node, key_limit(board))) {
-    const Box stamp = draw_stamp(board, dial.center, texts::hot_spot);
-    board.text(above(stamp, 0.1f), fill(texts::node_name, {{"node", node_label(node)}}),
-               {Size::subhead});
-    board.text(below(stamp, 0.1f),
-               fill(texts::count_keys, {{"count", model.outcome().stored_at(node)}}),
-               {.is_bold = false});
+             change.is_membership() && model.is_overloaded(node, key_limit(board, model))) {
+    draw_hot_spot(board, model, dial.center, node, load_text(model, node));
   } else if (change.kind != Kind::none && change.kind != Kind::vnodes) {
     write_count(board, dial,
                 {picture.migrated_keys(), static_cast<int>(model.outcome().keys.size())},
@@ -132,30 +252,26 @@ void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& 
   }
 }
 
+Box counter_room(const Board& board, const ConsistentHashRing& model, const Dial& dial) {
+  const Point size = counter_shape(board, model, dial).size;
+  return Box::around(dial.center, size.x + 0.4f * board.em(), size.y + 0.2f * board.em());
+}
+
 void draw_counter(Board& board, const ConsistentHashRing& model, const RingPicture& picture) {
   // During a drag, it counts what the drop would move.
   const ConsistentHashRing& shown = picture.shown();
-  const Dial& dial = picture.dial();
-  const float keys = model.is_load_goal() ? 4.5f : 8.2f;  // their room on both sides, in ems
-  const float width = 2 * dial.radius - keys * board.em();
-  const Box box = write_counter(board, shown, dial.center - Point{0, 0.2f * board.em()}, width);
-  if (const NodeId node = picture.waiting()) {
-    draw_note(board, below(box, 0.2f), fill(texts::pick_spot, {{"node", node_label(node)}}),
-              Align::center, width - board.em());
+  const Type note{.color = board.theme().text_soft, .is_bold = false};
+  const Box box = write_counter(board, shown, picture.dial());
+  if (picture.waiting() != 0) {
+    explain_spots(board, model, picture, below(box, 0.2f));
   } else if (!picture.preview() && invites_comparison(model)) {
     offer_comparison(board, box);
   } else if (shown.outcome().change.kind == Kind::vnodes && shown.turnover().moved > 0) {
-    const Box place =
-        board.box_at(below(box, 0), board.measure(texts::one_time_cost, {.is_bold = false}));
-    if (board.is_free(place)) draw_note(board, place.center(), texts::one_time_cost);
+    write_if_free(board, below(box, 0), texts::one_time_cost, note);
   }
-  if (model.is_load_goal() && shown.sample().losses.worst != 0) {
-    write_worst_loss(board, shown, box);
-  } else if (!model.counts_sample()) {
-    // On one line, this would touch the keys of a small ring.
-    const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
-    draw_note(board, above(name, -0.1f), "0–360°");
-  }
+  if (model.counts_sample()) return;
+  // On one line, this would touch the keys of a small ring.
+  write_if_free(board, above(box, 0.3f), phrase({"0–360°\n", texts::hash_space}), note);
 }
 
 }  // namespace microsims::ring_sim

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "consistent_hash_ring/balancing.hpp"
 #include "consistent_hash_ring/staging.hpp"
 #include "stage/draw/easing.hpp"
 
@@ -10,27 +11,33 @@ namespace microsims::ring_sim {
 
 using namespace cast;
 
-int key_limit(const Board& board) {
+int key_limit(const Board& board, const ConsistentHashRing& model) {
+  if (model.counts_sample()) return board.shows(Part::balancing) ? load_limit_of(model) : 0;
   if (board.shows(Part::limit_three)) return even_share;
   return board.shows(Part::limit_four) ? most_keys : 0;
 }
 
 RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Dial& dial,
-                         Point dock)
+                         Point dock, const Box& counter)
     : board_(board),
       model_(model),
       outcome_(model.outcome()),
       dial_(dial),
-      labels_keys_(outcome_.has_named_keys() && !model.is_load_goal() &&
-                   !(model.counts_sample() && board.shows(Part::sample))) {
+      labels_keys_(outcome_.has_named_keys() && !model.counts_sample()) {
   if (board.shows(Part::lookup)) {
     // A key stays until its walk has ended, and the second one stays for good.
     probe_ = model.probe(outcome_.found - (outcome_.demo_progress(Demo::pick) < 1));
   }
   place_tokens();
-  place_keys();
+  place_keys(counter);
   board.disc(dial.center, dial.radius, {board.theme().board});
-  if (board.shows(Part::movable) || board.has_layout(Layout::specified)) offer_drags();
+  if (board.shows(Part::balancing) && model.settings().vnodes > 1) {
+    offer_swaps();
+  } else if (board.shows(Part::balancing)) {
+    if (balancing_of(model) == Balancing::uneven) offer_drags();
+  } else if (board.shows(Part::movable) || board.has_layout(Layout::specified)) {
+    offer_drags();
+  }
   // A figure needs no spare node, unless its author has left out Add Node.
   const bool needs_spare = !board.canvas().is_figure || !board.offers({"add-node", {}});
   if (needs_spare && labels_keys_ && !tokens_.empty() &&
@@ -56,6 +63,13 @@ void RingPicture::offer_drags() {
   }
 }
 
+void RingPicture::offer_swaps() {
+  if (balancing_of(model_) != Balancing::split || outcome_.swaps >= max_swaps) return;
+  for (Token& token : tokens_) {
+    if (token.index == 1) drag_to_swap(board_, model_, dial_, token, tokens_);
+  }
+}
+
 void RingPicture::place_tokens() {
   std::vector<float> angles;
   const auto place = [&](const distributed::Node& node) {
@@ -77,24 +91,22 @@ void RingPicture::place_tokens() {
   }
 }
 
-void RingPicture::place_keys() {
+void RingPicture::place_keys(const Box& counter) {
+  std::vector<TaggedKey> keys;
   for (std::size_t i = 0; labels_keys_ && i < outcome_.keys.size(); ++i)
-    key_angles_.push_back(angle_of(outcome_.keys[i].point));
-  if (probe_) key_angles_.push_back(angle_of(probe_->point));
-  const Box widest = tag_at(full_turn / 4, outcome_.keys.size());
-  spread_out(key_angles_, widest.center().x - dial_.center.x,
-             Point{widest.width, widest.height} + Point{0.2f, 0.3f} * board_.em());
+    keys.push_back({i, outcome_.keys[i].point});
+  if (probe_) keys.push_back({probe_->index, probe_->point});
+  const float em = board_.em();
+  const Box hub[] = {counter, Box::around(dial_.center, 6 * em, 4.6f * em)};
+  const float radius = shows_replicas()
+                           ? replica_radius(model_.settings().replicas() - 1) - 0.4f * em
+                           : dial_.radius - dial_.band() - 0.15f * em;
+  tags_ = hang_tags(board_, model_, dial_, radius, keys, hub);
 }
 
-// A tag hangs just inside the band, and has room for the key's label and its owner's.
-Box RingPicture::tag_at(float angle, std::size_t key) const {
-  const float em = board_.em(), height = 1.4f * em;
-  const bool has_long_names = std::max(model_.nodes().end()[-1].id, outcome_.change.node) > 8;
-  const float short_width = key < 9 ? 2.6f : 3.05f;
-  const float width = (has_long_names ? short_width + 0.6f : short_width) * em;
-  const float depth = (std::abs(std::sin(angle)) * width + std::abs(std::cos(angle)) * height) / 2;
-  return Box::around(dial_.at(angle, dial_.radius - dial_.band() - 0.25f * em - depth), width,
-                     height);
+// The second replica's band runs inside the owner's, and the third's inside that.
+float RingPicture::replica_radius(int replica) const {
+  return dial_.radius - (0.35f + 0.85f * static_cast<float>(replica)) * dial_.band();
 }
 
 void RingPicture::offer_drag(Token& token) {
@@ -167,29 +179,63 @@ void RingPicture::draw_arcs(const distributed::Ring& ring) const {
   }
 }
 
+// Under each arc runs a thinner one for each further node that stores its keys.
+void RingPicture::draw_replica_arcs(const distributed::Ring& ring) const {
+  const auto& table = ring.table();
+  const auto replicas = static_cast<std::size_t>(model_.settings().replicas());
+  for (std::size_t i = 0; i < table.size(); ++i) {
+    const Hash end = table.points()[i];
+    const Hash start = table.points()[(i + table.size() - 1) % table.size()];
+    const float gap = std::min(0.5f * dial_.band() / dial_.radius, angle_of(end - start) / 2);
+    const std::vector<NodeId> holders = ring.preference_list_of_hash(end, replicas);
+    for (std::size_t replica = 1; replica < holders.size(); ++replica) {
+      const Hue hue = replica_hue(board_.theme(), holders[replica]);
+      const Route route = dial_.arc(angle_of(start) + gap, angle_of(end - start) - 2 * gap,
+                                    replica_radius(static_cast<int>(replica)));
+      board_.line(route, mixed(hue.edge, ink, 0.15f), 0.72f * dial_.band());
+      board_.line(route, hue.fill, 0.45f * dial_.band());
+    }
+  }
+}
+
+// Marks the arcs that a removed node had, or all those whose keys overload a node with replicas.
+void RingPicture::draw_reasons() const {
+  const auto glow_arcs = [&](const distributed::Ring& ring, NodeId node, Color color) {
+    const auto& table = ring.table();
+    const auto replicas =
+        static_cast<std::size_t>(color == Color::bad ? model_.settings().replicas() : 1);
+    for (std::size_t i = 0; i < table.size(); ++i) {
+      const std::vector<NodeId> holders = ring.preference_list_of_hash(table.points()[i], replicas);
+      if (std::find(holders.begin(), holders.end(), node) == holders.end()) continue;
+      const Hash start = table.points()[(i + table.size() - 1) % table.size()];
+      draw_glow(angle_of(start), angle_of(table.points()[i] - start), color);
+    }
+  };
+  const Change& change = outcome_.change;
+  if (lifted_ != 0 || change.kind == Kind::none) return;
+  if (shows_replicas() && model_.is_overloaded(outcome_.fullest, key_limit(board_, model_))) {
+    glow_arcs(model_.ring(), outcome_.fullest, Color::bad);
+  } else if (change.kind == Kind::left && model_.settings().vnodes == 2) {
+    glow_arcs(model_.compared_change().before, change.node, Color::write);
+  } else if (change.handover && (change.is_membership() || board_.shows(Part::newcomer))) {
+    draw_glow(angle_of(change.handover->start),
+              angle_of(change.handover->end - change.handover->start), Color::write);
+  }
+}
+
 void RingPicture::draw_band() const {
-  const bool shows_handover = outcome_.change.is_membership() || board_.shows(Part::newcomer);
-  if (const auto& arc = outcome_.change.handover; arc && shows_handover && lifted_ == 0)
-    draw_glow(angle_of(arc->start), angle_of(arc->end - arc->start), Color::write);
+  draw_reasons();
   if (probe_ && board_.shows(Part::rule))
     draw_glow(angle_of(probe_->point), angle_of(probe_->distance()), Color::read);
   if (const auto index = model_.settings().followed()) {
     const Key& key = outcome_.keys[*index];
     draw_glow(angle_of(key.point), angle_of(key.distance()), Color::read);
   }
-  // The arcs that the worst loss would hand over, while they are few enough to drag.
-  if (model_.is_load_goal() && model_.settings().vnodes <= 2 && !shown().is_within_goal()) {
-    const auto& table = shown().ring().table();
-    for (std::size_t i = 0; i < table.size(); ++i) {
-      if (table.owner(i) != shown().sample().losses.worst) continue;
-      const Hash start = table.points()[(i + table.size() - 1) % table.size()];
-      draw_glow(angle_of(start), angle_of(table.points()[i] - start), Color::bad);
-    }
-  }
   const Pen::Scope noun = board_.as_noun(Color::idle);
   // Colored arcs would give away the rule that the learner is about to find.
   if (probe_ && !board_.shows(Part::rule))
     return board_.disc(dial_.center, dial_.radius, {0, board_.theme().rail, dial_.band()});
+  if (shows_replicas() && model_.settings().vnodes <= 2) draw_replica_arcs(shown().ring());
   draw_arcs(shown().ring());
 }
 
@@ -210,15 +256,22 @@ Point RingPicture::flight_position(const Key& key, float angle, float distance) 
 void RingPicture::draw_key_dots() const {
   const std::vector<Key>& keys =
       model_.counts_sample() ? shown().sample().drawn : shown().outcome().keys;
-  // The figure's counter needs more room than a step's number.
-  const bool is_thin = model_.counts_sample() && board_.has_layout(Layout::specified);
-  const float band = (is_thin ? 0.09f : 0.22f) * dial_.radius;
+  // A counter or a chip needs more room than a step's number.
+  const bool is_thin = model_.counts_sample() && !board_.shows(Part::positions);
+  const float band = (is_thin ? 0.13f : 0.22f) * dial_.radius;
+  const Change& change = shown().outcome().change;
   const auto count = std::min(keys.size(), static_cast<std::size_t>(32 * band));
   const float size = (count > 200 ? 0.11f : 0.2f) * board_.em();
   for (std::size_t i = 0; i < count; ++i) {
-    const Key& key = keys[i];
-    // New virtual nodes move most keys, and orange would hide how evenly they are spread.
-    const bool moves = key.from != key.owner && shown().outcome().change.node != 0;
+    Key key = keys[i];
+    // New virtual nodes move most keys, and orange would hide how evenly they are spread. So would a drag's.
+    const bool is_shown_moving =
+        board_.shows(Part::balancing) ? change.is_membership() : change.node != 0;
+    const bool moves = key.from != key.owner && is_shown_moving;
+    if (moves && model_.counts_sample() && change.is_membership()) {
+      key.departs = outcome_.ends / 4;  // the sample's keys travel together
+      key.lands = outcome_.ends;
+    }
     // Golden-ratio steps scatter the dots evenly.
     const float depth = static_cast<float>(i * 40503U % 65536U) / 65536.f;
     const float distance = dial_.radius - 1.2f * dial_.band() - band * depth;
@@ -239,6 +292,15 @@ void RingPicture::draw_stem(Hash hash, const Box& tag, ImU32 color) const {
   board_.disc(exact, 0.48f * dial_.band(), {white, ink, 0.1f * board_.em()});
 }
 
+std::vector<Plate> RingPicture::plates_of(const Key& key) const {
+  const NodeId holder = shown().outcome().holder(key);
+  std::vector<Plate> plates{{model_.names().mark(holder)}};
+  const std::vector<NodeId> replicas = shown().replicas_of(key);
+  for (std::size_t i = 1; i < replicas.size(); ++i)
+    plates.push_back({model_.names().mark(replicas[i]), replica_hue(board_.theme(), replicas[i])});
+  return plates;
+}
+
 void RingPicture::draw_keys() const {
   const Hue& orange = board_.hue(Color::write);
   const Outcome& outcome = shown().outcome();
@@ -246,7 +308,7 @@ void RingPicture::draw_keys() const {
     const Key& key = outcome.keys[i];
     const bool is_marked = has_migrated(key);
     const Pen::Scope noun = board_.as_noun(is_marked ? Color::write : Color::idle);
-    draw_stem(key.point, tag_at(key_angles_[i], i),
+    draw_stem(key.point, tags_[i].box,
               is_marked ? orange.fill : owner_hue(board_.theme(), key.owner).fill);
   }
   for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
@@ -255,10 +317,10 @@ void RingPicture::draw_keys() const {
     const bool is_marked = has_migrated(key);
     const Hue hue = outcome.is_moving(key) ? orange : owner_hue(board_.theme(), key.owner);
     const Pen::Scope noun = board_.as_noun(is_marked ? Color::write : Color::idle);
-    const Box box = tag_at(key_angles_[i], i);
+    const Box box = tags_[i].box;
     const touch::Action select{
         {"follow-key", is_followed ? 0 : static_cast<double>(i + 1)},
-        fill(is_followed ? texts::unfollow : texts::follow, {{"key", key_label(i)}})};
+        fill(is_followed ? texts::unfollow : texts::follow, {{"key", model_.names().key(i)}})};
     touch::tap(board_.canvas(), model_, board_.to_canvas(box), select);
     if (!board_.allows(select.command)) board_.explain_inert(box);
     // A key that has migrated keeps an orange rim until the next change.
@@ -269,7 +331,8 @@ void RingPicture::draw_keys() const {
     if (is_in_flight(key)) {
       board_.box(box, 4, {board_.theme().board});
     } else {
-      draw_key(board_, box, key_label(i), hue, is_marked, node_label(outcome.holder(key)));
+      draw_key(board_, box, tags_[i].words, hue, is_marked, plates_of(key),
+               plate_width(board_, model_));
     }
   }
 }
@@ -283,21 +346,21 @@ void RingPicture::draw_probe() const {
   const Hue hue = owner_hue(theme, owner);
   if (is_found && !board_.shows(Part::rule))
     draw_arrow(angle_of(probe_->point), angle_of(probe_->distance()) * walked, hue.fill);
-  const Box box = tag_at(key_angles_.back(), probe_->index);
+  const Box box = tags_.back().box;
   const bool is_owned = is_found && walked == 1;
   draw_stem(probe_->point, box, theme.text);
   board_.box(box.inset_by(-0.2f * board_.em()), 7, {theme.text});
-  draw_key(board_, box, key_label(probe_->index),
-           is_owned ? hue : Hue{theme.region, 0, theme.text, 0}, false,
-           is_owned ? node_label(owner) : "?");
+  const Plate plate[] = {{is_owned ? model_.names().mark(owner) : "?"}};
+  draw_key(board_, box, tags_.back().words, is_owned ? hue : Hue{theme.region, 0, theme.text, 0},
+           false, plate, plate_width(board_, model_));
 }
 
 Health RingPicture::health_of(NodeId node) const {
   if (!model_.nodes().contains(node))
     return board_.shows(Part::failure) ? Health::down : Health::up;
-  // A puzzle doesn't give its verdict during the drag, but a goal does.
-  if (!preview_ && model_.is_overloaded(node, key_limit(board_))) return Health::overloaded;
-  return shown().exceeds_goal(node) ? Health::overloaded : Health::up;
+  // Counting the labeled keys is the puzzle, so it gives no verdict during the drag.
+  if (preview_ && labels_keys_) return Health::up;
+  return shown().is_overloaded(node, key_limit(board_, model_)) ? Health::overloaded : Health::up;
 }
 
 Box RingPicture::draw_node(const Token& token) const {
@@ -313,7 +376,7 @@ Box RingPicture::draw_node(const Token& token) const {
   const Box bounds =
       draw_server(board_, {.at = token.at,
                            .radius = dial_.token,
-                           .number = node_label(token.node),
+                           .number = model_.names().mark(token.node),
                            .color = color,
                            .health = health,
                            .glows = token.is_movable && !is_hot && board_.shows(Part::movable),
@@ -334,8 +397,7 @@ void RingPicture::draw() {
                  dial_.at(token.angle, dial_.orbit())},
                 is_here ? board_.theme().text : board_.theme().rail, 0.3f * dial_.band());
   }
-  if (!labels_keys_ || model_.counts_sample()) draw_key_dots();
-  if (labels_keys_) draw_keys();
+  labels_keys_ ? draw_keys() : draw_key_dots();
   if (probe_) draw_probe();
   for (Token& token : tokens_) {
     token.bounds =
@@ -343,18 +405,21 @@ void RingPicture::draw() {
   }
   if (!spare_ || spare_->is_lifted) return;
   const float room = 2 * (board_.bounds().width - spare_->at.x);
-  draw_note(board_, below(draw_node(*spare_), 0.1f),
-            board_.fitting({texts::new_node, texts::is_new}, 0.8f * room));
+  const std::string name = model_.names().has_own_nodes() ? model_.names().node(spare_->node)
+                                                          : std::string{texts::new_node};
+  const Box server = draw_node(*spare_);
+  draw_if_free(board_, below(server, 0.1f), board_.fitting({name, texts::is_new}, 0.8f * room),
+               {.color = board_.theme().text_soft, .is_bold = false});
 }
 
 void RingPicture::draw_moving_things() const {
   for (std::size_t i = 0; labels_keys_ && i < outcome_.keys.size(); ++i) {
     const Key& key = outcome_.keys[i];
     if (!is_in_flight(key)) continue;
-    const Point home = tag_at(key_angles_[i], i).center();
+    const Point home = tags_[i].box.center();
     draw_flying_envelope(board_,
-                         flight_position(key, key_angles_[i], (home - dial_.center).length()),
-                         key_label(i), Color::write);
+                         flight_position(key, tags_[i].angle, (home - dial_.center).length()),
+                         model_.names().short_key(i), Color::write);
   }
   // The band hides most of the circles that the cast draws around the spots.
   for (const int degrees : spots_) {

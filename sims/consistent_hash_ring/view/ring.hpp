@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "consistent_hash_ring/view/dial.hpp"
+#include "consistent_hash_ring/view/tags.hpp"
 
 namespace microsims::ring_sim {
 
@@ -32,15 +33,19 @@ struct TokenDrag {
 TokenDrag drag_token(cast::Board& board, const ConsistentHashRing& model, const Dial& dial,
                      Token& token, std::span<const Token> all);
 
-/// The most keys that a node may store in this scene, or 0 if there is no limit.
-int key_limit(const cast::Board& board);
+/// Lets the reader drag a node's second token onto another one among `all`, to swap the two.
+void drag_to_swap(cast::Board& board, const ConsistentHashRing& model, const Dial& dial,
+                  Token& token, std::span<const Token> all);
+
+/// The most of the counted keys that a node may store in this scene, or 0 if there is no limit.
+int key_limit(const cast::Board& board, const ConsistentHashRing& model);
 
 class RingPicture {
  public:
   /// Draws the ground and lets nodes be dragged, since the rest of the picture previews the move.
-  /// The next node to join waits at `dock`.
+  /// The next node to join waits at `dock`, and the keys keep clear of `counter`.
   RingPicture(cast::Board& board, const ConsistentHashRing& model, const Dial& dial,
-              cast::Point dock);
+              cast::Point dock, const Box& counter);
 
   void draw();
   /// Draws what passes over everything else: migrating keys, and a node in the learner's hand.
@@ -63,20 +68,25 @@ class RingPicture {
 
  private:
   void place_tokens();
-  void place_keys();
+  void place_keys(const Box& counter);
   void offer_drags();
+  void offer_swaps();
   void offer_drag(Token& token);
   bool has_migrated(const Key& key) const;
-  Box tag_at(float angle, std::size_t key) const;
+  bool shows_replicas() const { return labels_keys_ && model_.settings().replicas() > 1; }
+  float replica_radius(int replica) const;
   bool is_in_flight(const Key& key) const;
   cast::Point flight_position(const Key& key, float angle, float distance) const;
 
   void draw_arrow(float from, float sweep, ImU32 color) const;
   void draw_glow(float from, float sweep, cast::Color color) const;
   void draw_arcs(const distributed::Ring& ring) const;
+  void draw_replica_arcs(const distributed::Ring& ring) const;
+  void draw_reasons() const;
   void draw_band() const;
   void draw_key_dots() const;
   void draw_stem(Hash hash, const Box& tag, ImU32 color) const;
+  std::vector<Plate> plates_of(const Key& key) const;
   void draw_keys() const;
   void draw_probe() const;
   cast::Health health_of(NodeId node) const;
@@ -90,7 +100,7 @@ class RingPicture {
   NodeId lifted_ = 0;
   std::vector<int> spots_;  // of a node that was tapped, in degrees
   std::vector<Token> tokens_;
-  std::vector<float> key_angles_;  // the probe's is last
+  std::vector<Tag> tags_;  // the probe's is last
   std::optional<Token> spare_;
   std::optional<Probe> probe_;
   const ConsistentHashRing* preview_ = nullptr;

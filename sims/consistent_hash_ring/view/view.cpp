@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "consistent_hash_ring/balancing.hpp"
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/view/parts.hpp"
 
@@ -65,40 +66,22 @@ constexpr Plans narrow_plans{
                   .legend = {.x = 6, .y = 314, .width = 82, .height = 96},
                   .piles = {.x = 88, .y = 330, .width = 300, .height = 80}}};
 
-// In a goal, the reader drags on the ring and compares bars with a line, so both need room.
-ScenePlan side_by_side_plan(const Board& board, const FigurePlan& plan) {
-  Box rest = board.bounds();
-  Dial dial{
-      .center = {}, .radius = std::max(board.stretch(plan.radius), 208.f), .token = plan.token};
-  const Box zone = cut_left(rest, 2 * (dial.reach() + 0.45f * plan.token));
-  dial.center = zone.center();
-  rest = Box::around(rest.center(), rest.width - board.em(), 2 * dial.reach());
-  const Box legend = cut_bottom(rest, 3 * board.em());
-  cut_bottom(rest, board.em());  // for a second row of counts
-  return {.dial = dial, .zone = zone, .dock = {}, .legend = legend, .piles = rest};
-}
-
 // The ring is as large as the board allows, and the histogram gets the rest. With 10,000 keys the bars
-// are the result, so the ring makes room for them, unless a goal has the reader drag on it.
+// are the result, so the ring makes room for them.
 ScenePlan figure_plan(const Board& board, const FigurePlan& plan, const ConsistentHashRing& model) {
-  if (model.is_load_goal() && board.pick(true, false)) return side_by_side_plan(board, plan);
   const bool is_sampled = model.counts_sample();
   Box rest = board.bounds();
   Dial dial{.center = {}, .radius = 0, .token = plan.token};
   const float rim = dial.reach() + 2;
   dial.radius = std::min(board.stretch(plan.radius), rest.width / 2 - rim);
   const float shrinkage = std::max(0.f, dial.radius - board.stretch(plan.sampled_radius));
-  dial.radius -= shrinkage * board.phase("sampled", is_sampled && !model.is_load_goal());
-  if (model.is_load_goal()) cut_top(rest, 0.45f * plan.token);  // for a hot node's badge
+  dial.radius -= shrinkage * board.phase("sampled", is_sampled);
   const Box zone = cut_top(rest, 2 * (dial.radius + rim));
   dial.center = zone.center();
   cut_left(rest, plan.left);
   cut_right(rest, plan.right);
   Box legend;
-  if (model.is_load_goal()) {
-    // The corners under the ring have room for it, which leaves all the height to the bars.
-    legend = {rest.x, rest.y - plan.legend_row - 2, rest.width, plan.legend_row};
-  } else if (is_sampled && plan.legend_row > 0) {
+  if (is_sampled && plan.legend_row > 0) {
     cut_bottom(rest, 2);  // keeps descenders clear of the board's edge
     legend = cut_bottom(rest, plan.legend_row);
   } else {
@@ -119,12 +102,13 @@ struct RingScene {
   const Dial& dial = plan.dial;
   float em = board.em();
   bool is_figure = board.has_layout(Layout::specified);
-  RingPicture picture{board, model, dial, plan.dock};
+  RingPicture picture{board, model, dial, plan.dock,
+                      is_figure ? counter_room(board, model, dial) : Box{}};
   Outskirts outskirts{board, dial, plan.zone};
   NodeId chip_in_hub = 0;  // the node whose chip has no room beside it
 
   Chip chip_of(NodeId node) const {
-    const std::string name = node_label(node);
+    const std::string name = model.names().node(node);
     if (board.shows(Part::lookup))
       return {texts::pick,
               {{phrase({"pick-", node}), {}}, fill(texts::pick_this, {{"node", name}})}};
@@ -178,6 +162,26 @@ struct RingScene {
     if (!token.is_movable && !board.offers(chip.action.command)) board.explain_inert(home);
   }
 
+  Text why_inert_in_balancing() const {
+    const Balancing beat = balancing_of(model);
+    if (beat == Balancing::uneven) return texts::only_glowing_move;
+    if (beat != Balancing::split) return {};
+    return model.outcome().swaps < max_swaps ? texts::only_glowing_move : texts::balance_last_swap;
+  }
+
+  // A token has room only for a mark, so an author's name stands beside it, where there is room.
+  void name_nodes() {
+    for (const Token& token : picture.tokens()) {
+      if (token.is_lifted) continue;
+      const std::string name = model.names().node(token.node);
+      if (name == model.names().mark(token.node)) continue;
+      const auto place = outskirts.claim(token.at, board.measure(name), dial.token + 0.2f * em,
+                                         dial.token + 3.4f * em);
+      if (place)
+        board.text(place->center(), name, {.color = owner_hue(board.theme(), token.node).text});
+    }
+  }
+
   // Gives each node its action. If there is no room for chips, touching the node does it.
   void offer_actions() {
     std::vector<const Token*> tokens;
@@ -186,6 +190,8 @@ struct RingScene {
       const Box face = dial.face(token.at);
       if (board.canvas().hides_chips) {
         offer_hidden_chip(token);
+      } else if (board.shows(Part::balancing) && balancing_of(model) != Balancing::even) {
+        if (!token.is_movable) board.explain_inert(face, why_inert_in_balancing());
       } else if (!board.offers(chip.action.command)) {
         board.explain_inert(face);
       } else {
@@ -231,18 +237,20 @@ struct RingScene {
       lowest = std::max(lowest, token.bounds.bottom());
     }
     if (plan.piles.width > 0) {
-      // In the figure, the piles reach up to the ring, or to a node that stands below it. A goal's line
-      // has to hold still while the nodes move.
+      // In the figure, the piles reach up to the ring, or to a node that stands below it.
       Box piles = plan.piles;
-      if (is_figure && !model.is_load_goal()) cut_top(piles, lowest + 0.5f * em - piles.y);
-      // A puzzle's bars wait for the drop, or a drag around the ring would solve it.
-      draw_histogram(board, is_figure ? picture.shown() : model, plan.legend, piles);
+      if (is_figure) cut_top(piles, lowest + 0.5f * em - piles.y);
+      // A puzzle's blocks wait for the drop, or a drag around the ring would solve it.
+      draw_histogram(board, is_figure || model.counts_sample() ? picture.shown() : model,
+                     plan.legend, piles);
     }
     draw_zero();
     offer_actions();
+    name_nodes();
     if (chip_in_hub != 0) {
       const Box chip = draw_chip(board, dial.center, chip_of(chip_in_hub));
-      board.text(above(chip, 0.2f), fill(texts::node_name, {{"node", node_label(chip_in_hub)}}));
+      draw_if_free(board, above(chip, 0.2f),
+                   fill(texts::node_name, {{"node", model.names().node(chip_in_hub)}}), {});
     } else if (is_figure) {
       draw_counter(board, model, picture);
     } else {
