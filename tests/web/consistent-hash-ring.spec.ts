@@ -144,26 +144,34 @@ test('the three goals can be met with the keyboard', async ({ page }) => {
   await advance(page, 10);
   await expect(card).toContainText(sentence(texts.goal_join_won, { kept: 8, all: 10 }));
 
-  await start(texts.goal_balance);
-  for (const [node, degrees] of [[2, 320], [5, 150]] as const) {
-    await target(page, `place-${node}`).press('Enter');
-    await target(page, `place-${node}=${degrees}`).press('Enter');
-    await expect.poll(async () => (await state(page)).nodes[node - 1]!.tokens[0]).toBeCloseTo(degrees);
-  }
-  await expect(card).toContainText(texts.goal_balance_even);
-  await target(page, 'remove-node-3').press('Enter');
-  await expect(card).toContainText(sentence(texts.goal_balance_won, { node: 'E' }));
+  const activate = async (...ids: string[]) => {
+    for (const id of ids) await target(page, id).press('Enter');
+    await advance(page, 10);
+  };
+  const screen = page.locator('body');
+  await start(texts.balance_title);
+  await activate('place-4', 'place-4=360');
+  await activate('place-3', 'place-3=270');
+  await expect(screen).toContainText(texts.balance_even);
+  await activate('remove-node-3');
+  await expect(screen).toContainText(sentence(texts.balance_ruined, { node: 'C', busiest: 'D' }));
+  await activate('split-nodes');
+  await activate('place-1b', 'swap-1-3');
+  await activate('place-2b', 'swap-2-4');
+  await expect(screen).toContainText(texts.balance_last_swap);
+  await activate('remove-worst');
+  await expect(screen).toContainText(sentence(texts.balance_result));
 
-  await start(texts.goal_survive);
-  await expect(card).toContainText(texts.goal_survive_aim);
-  for (const [token, degrees] of [['5b', 240], ['4b', 330]] as const) {
-    await target(page, `place-${token}`).press('Enter');
-    await target(page, `place-${token}=${degrees}`).press('Enter');
-    await expect.poll(async () => (await controls(page)).find(({ id }) => id === `place-${token}`)!.value).toBe(degrees);
-  }
-  await expect(card).toContainText(texts.goal_survive_safe);
-  await button(page, texts.remove_node).press('Enter');
-  await expect(card).toContainText(texts.goal_survive_won_with_two);
+  await start(texts.count_replicas_title);
+  await activate('place-6', 'place-6=10');
+  await expect(screen).toContainText(sentence(texts.count_replicas_result, { a: 'A', b: 'B' }));
+});
+
+test('an author’s names survive the repair of a URL', async ({ page }) => {
+  await open(page, '?node-names=cache-1,%20cache-2,%20cache-3,&key-names=user:1001,user:1002,user:1003,user:1004.');
+  const { nodes, keys } = await state(page);
+  expect(nodes.map(({ label }) => label)).toEqual(['cache-1', 'cache-2', 'cache-3']);
+  expect(keys.map(({ label }) => label)).toEqual(['user:1001', 'user:1002', 'user:1003', 'user:1004']);
 });
 
 test('a drag of the slider counts from the ring before it, so out and back counts nothing', async ({ page }) => {
@@ -209,7 +217,7 @@ test('selecting a key traces it to its owner, and selecting it again stops', asy
   await expect.poll(() => described(page)).not.toMatch(sentence(texts.way_of_key));
 });
 
-test('the histogram counts 10,000 keys while there are virtual nodes', async ({ page }) => {
+test('the histogram counts 10,000 keys while there are many virtual nodes', async ({ page }) => {
   await open(page, '?paused=1');
   const counted = async () => (await controls(page)).find(({ id }) => id === 'histogram')!.value;
   const slider = page.getByRole('slider', { name: texts.vnodes, exact: true });

@@ -7,6 +7,7 @@
 #include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/figures.hpp"
 
 using namespace microsims;
 using namespace microsims::ring_sim;
@@ -21,7 +22,7 @@ TEST_CASE("Hints about virtual nodes match the arcs and the keys", "[consistent-
     for (const auto& node : sim.nodes()) largest = std::max(largest, sim.sample().keys[node.id]);
     if (play::says(status.news, key::peak_load)) {
       ++evened;
-      CHECK(status.news.find(number_text(largest, 0)) != status.news.npos);
+      CHECK(status.news.find(localize_number(number_text(largest, 0))) != status.news.npos);
     }
     if (!play::says(status.news, key::shared_out)) return;
     ++shared;

@@ -286,9 +286,9 @@ TEST_CASE("Nodes, up to 64, and keys, up to 10,000, are parameters", "[consisten
   for (const char* id : {"nodes", "keys"}) {
     CHECK(sim.controls().find(id)->place == ControlPlace::parameter);
   }
-  CHECK(sim.controls().set("nodes", 3.0));
+  CHECK(sim.controls().set("nodes", 2.0));
   CHECK(sim.controls().set("nodes", 65.0));
-  CHECK(sim.controls().set("keys", 7.0));
+  CHECK(sim.controls().set("keys", 3.0));
   CHECK(sim.controls().set("keys", 10001.0));
   set(sim, "nodes", "64");
   set(sim, "keys", "10000");
@@ -343,8 +343,7 @@ TEST_CASE("Moving the virtual node slider switches the histogram to 10,000 keys"
 
 TEST_CASE("Keys counted shows the keys that the counter counts", "[consistent-hash-ring]") {
   for (const char* query : {"", "?vnodes=50", "?vnodes=50&keys=1000", "?keys=1000&do=vnodes=9@0",
-                            "?keys=1000&histogram=background", "?do=goal-balance@0",
-                            "?do=goal-survive@0,leave-goal@0"}) {
+                            "?keys=1000&histogram=background", "?vnodes=3"}) {
     INFO(query);
     const auto session = play::open(*find_sim("consistent-hash-ring"), query);
     const bool counts_all = model_of<ConsistentHashRing>(*session).turnover().all == max_keys;

@@ -11,6 +11,7 @@
 #include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/cast/layout.hpp"
+#include "stage/text/figures.hpp"
 
 using namespace microsims;
 using namespace microsims::ring_sim;
@@ -22,14 +23,6 @@ namespace figure_words = consistent_hash_ring_texts;
 
 std::string heard_from_ring(const play::Figure& figure) {
   return play::narrated(figure.session()).response().value_or("no response");
-}
-
-// Lifts a node as the keyboard does.
-std::vector<Canvas::Target> ring_spots_for(play::Figure& figure, std::string_view node) {
-  figure.tap(node);
-  std::vector<Canvas::Target> spots = figure.targets();
-  std::erase_if(spots, [](const auto& each) { return each.kind != Canvas::Target::Kind::spot; });
-  return spots;
 }
 
 // The figure under a pointer, with its chips hidden as they are in a page.
@@ -145,70 +138,64 @@ TEST_CASE("A tap lifts a node and shows its own chip, until the next move",
   }
 }
 
-TEST_CASE("The load can be balanced with three drags, which the bars preview",
-          "[consistent-hash-ring]") {
+TEST_CASE("The load can be balanced with two drags, which the bars preview", "[consistent-hash-ring]") {
   for (const ImVec2 size : figure_boards) {
-    HeldRing ring{"", size};
-    ring.give({{"goal-balance", {}}});
-    CHECK_THAT(ring.words(), ContainsSubstring(fill(figure_words::goal, {{"count", 2000}})));
-    for (const auto& [node, degrees] : {std::pair<NodeId, int>{2, 320}, {5, 140}, {3, 80}}) {
+    HeldRing ring{"?task=balance", size};
+    for (const auto& [node, degrees] : {std::pair<NodeId, int>{3, 360}, {4, 270}}) {
       ring.carry(node, static_cast<float>(degrees));
       const double previewed = ring.model().preview(node, 0, degrees).sample().keys[node];
-      CHECK_THAT(ring.words(), ContainsSubstring(number_text(previewed, 0)));
+      CHECK_THAT(ring.words(), ContainsSubstring(localize_number(number_text(previewed, 0))));
       ring.drop();
       CHECK(ring.model().sample().keys[node] == previewed);
     }
-    CHECK(ring.model().is_within_goal());
-    // A tap still only lifts a node.
-    CHECK(ring.watched.click(ring.center_of("place-3")).empty());
+    CHECK(ring.session->tasks().status().key == figure_words::balance_even);
   }
 }
 
-// Each move is the one that makes the arcs most alike.
-TEST_CASE("The keyboard's spots are enough to balance the load after any first move",
-          "[consistent-hash-ring]") {
-  for (int first = 1; first <= 6; ++first) {
-    INFO(first);
-    play::Figure figure{"consistent-hash-ring"};
-    figure.start_goal(2);
-    figure.use(phrase({"place-", first, "=", 60 * first}));
-    const auto model = [&]() -> const ConsistentHashRing& {
-      return play::model_of<ConsistentHashRing>(figure.session());
-    };
-    for (int moves = 0; moves < 20 && !model().is_within_goal(); ++moves) {
-      double least = 1e9;
-      std::pair<std::string, std::string> best;
-      for (NodeId node = 1; node <= model().nodes().size(); ++node) {
-        for (const Canvas::Target& spot : ring_spots_for(figure, placement_id(node, 0))) {
-          const auto& preview = model().preview(node, 0, play::whole_numbers_in(spot.id).back());
-          double squares = 0;
-          const distributed::Balance balance = distributed::arc_balance(preview.ring());
-          for (const auto& arc : balance.shares) squares += arc.share * arc.share;
-          if (squares >= least) continue;
-          least = squares;
-          best = {spot.control, spot.id};
-        }
-        figure.tap(placement_id(node, 0));
-      }
-      figure.tap(best.first);
-      figure.tap(best.second);
-      figure.settle();
+TEST_CASE("A lifted node's circles are explained, in the figure and in its goals", "[consistent-hash-ring]") {
+  for (const ImVec2 size : figure_boards) {
+    for (const auto& [goal, node] : {std::pair{1, 3U}, {2, 3U}, {3, 6U}}) {
+      play::Figure figure{"consistent-hash-ring", "", size};
+      figure.start_goal(goal);
+      figure.tap(placement_id(node, 0));
+      CHECK(figure.shows(fill(figure_words::pick_spot, {{"node", node_label(node)}})));
     }
-    CHECK(model().is_within_goal());
   }
 }
 
-TEST_CASE("The news says why no more nodes can be removed, once that is so",
-          "[consistent-hash-ring]") {
-  const Text reason = figure_words::at_minimum;
-  for (const char* removal : {"remove-node", "remove-node-1"}) {
+
+TEST_CASE("The news says why that node left, or why no more can", "[consistent-hash-ring]") {
+  for (const auto& [removal, reason] : {std::pair{"remove-node", figure_words::picked_at_random}, {"remove-node-1", figure_words::at_minimum}}) {
     play::Figure figure{"consistent-hash-ring"};
-    CHECK_FALSE(figure.shows(reason));
     figure.use(removal);
     figure.settle();
     CHECK_THAT(play::narrated(figure.session()).status_line().news, play::HasSentence(reason));
     CHECK_THAT(heard_from_ring(figure), play::HasSentence(reason));
   }
+}
+
+TEST_CASE("The slider brings in one thing at a time", "[consistent-hash-ring]") {
+  for (const ImVec2 size : figure_boards) {
+    play::Figure figure{"consistent-hash-ring", "", size};
+    int before = 0;
+    for (int vnodes = 2; vnodes <= max_vnodes; ++vnodes) {
+      INFO(vnodes);
+      figure.use(phrase({"vnodes=", vnodes}));
+      const int things = int{figure.shows("10,000")} + int{figure.shows(figure_words::with_one_each)} + int{figure.shows("Std dev")};
+      CHECK((things == before || (things == before + 1 && vnodes > 2)));
+      CHECK(figure.shows("k10") != figure.shows("10,000"));
+      before = things;
+    }
+    CHECK(before == 3);
+  }
+}
+
+TEST_CASE("A press on a disabled button only finishes the ring's animation", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  figure.use("add-node");
+  CHECK_FALSE(figure.session().model().is_playing_run());
+  figure.use("compare-hash-mod");
+  CHECK(figure.shows(figure_words::show_ring));
 }
 
 TEST_CASE("A move's count waits for its animation, and a join under a load limit is reported",
@@ -222,17 +209,13 @@ TEST_CASE("A move's count waits for its animation, and a join under a load limit
   CHECK(heard_from_ring(limited) == fill(figure_words::none_joined, {{"node", "F"}, {"all", 10}}));
 }
 
-TEST_CASE("A listener hears the sample's size and where the busiest arc is",
+TEST_CASE("A listener hears the sample's size",
           "[consistent-hash-ring]") {
   play::Figure figure{"consistent-hash-ring"};
   figure.use("add-node,vnodes=50");
   figure.settle();
   CHECK_THAT(heard_from_ring(figure),
              play::HasSentence(figure_words::peak_load) && ContainsSubstring("10,000"));
-  figure.start_goal(2);
-  figure.settle();
-  CHECK_THAT(heard_from_ring(figure),
-             play::HasSentence(figure_words::heard_arc, {{"before", "F"}, {"node", "A"}}));
 }
 
 TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
@@ -240,7 +223,7 @@ TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
   for (const ImVec2 size :
        {ImVec2{335, 352}, {358, 450}, {390, 560}, {600, 336}, {688, 490}, {1000, 760}}) {
     play::Figure figure{"consistent-hash-ring", "", size};
-    for (const char* moves : {"add-node,vnodes=50", "goal-balance", "goal-survive", "vnodes=50"}) {
+    for (const char* moves : {"add-node,vnodes=50", "vnodes=6"}) {
       figure.use(moves);
       figure.settle();
       INFO(size.x << " x " << size.y << ": " << figure.said());
@@ -248,7 +231,7 @@ TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
       CHECK(numbers.size() >= 2);
       // The slider shows its own value.
       for (const int number : numbers) {
-        const std::string written = number == max_keys ? "10,000" : phrase({number});
+        const std::string written = localize_number(phrase({number}));
         CHECK((number <= max_vnodes || figure.shows(written)));
       }
     }
@@ -316,40 +299,15 @@ TEST_CASE("The slider's count of migrated keys is called a one-time cost",
   }
 }
 
-TEST_CASE("The counter never breaks before its slash", "[consistent-hash-ring]") {
+TEST_CASE("The counter never breaks at its slash", "[consistent-hash-ring]") {
   for (int height = 352; height <= 520; height += 8) {
     play::Figure figure{"consistent-hash-ring", "", {358, static_cast<float>(height)}};
     figure.use("vnodes=50");
     for (const std::string& label : figure.labels()) {
       INFO(height << ": " << label);
-      CHECK_FALSE(label.starts_with('/'));
+      CHECK_FALSE((label.starts_with('/') || label.ends_with('/')));
     }
   }
 }
 
-TEST_CASE("No goal shrinks the ring", "[consistent-hash-ring]") {
-  for (const ImVec2 size : {ImVec2{335, 352}, {358, 450}, {600, 336}, {688, 490}, {1000, 760}}) {
-    HeldRing ring{"", size};
-    const auto width = [&] { return ring.watched.scene.place_of("follow-key")->width; };
-    const float at_first = width();
-    for (const char* goal : {"goal-balance", "goal-survive"}) {
-      ring.give({{goal, {}}});
-      CHECK(width() >= at_first - 0.01f);
-    }
-  }
-}
 
-TEST_CASE("Two drags of virtual nodes make any loss safe, and the ring names the worst one",
-          "[consistent-hash-ring]") {
-  for (const ImVec2 size : figure_boards) {
-    play::Figure figure{"consistent-hash-ring", "", size};
-    figure.start_goal(3);
-    CHECK(figure.shows(fill(figure_words::worst, {{"node", "A"}})));
-    CHECK(figure.shows(fill(figure_words::heir_would_have, {{"node", "B"}, {"count", 3451}})));
-    // These are among the spots that a tap or the keyboard offers.
-    for (const char* target : {"place-5b", "place-5b=240", "place-4b", "place-4b=330"})
-      figure.tap(target);
-    figure.use("remove-node");
-    CHECK(figure.has_won());
-  }
-}

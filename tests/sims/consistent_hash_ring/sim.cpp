@@ -47,8 +47,10 @@ TEST_CASE("The figure has the counter inside the ring and the histogram below it
     const Box ring = bounds_in_ring_scene(watched, "follow-key");
     CHECK(ring_label(watched, "C: 3").y > ring.bottom());
     CHECK(play::scene_shows(session, "Keys migrated: 0 / Total keys: 10", size));
-    CHECK(ring.contains(ring_label(watched, "Keys migrated: 0 /").center()));
-    CHECK(ring.contains(ring_label(watched, "Total keys: 10").center()));
+    for (const auto& label : watched.scene.occupied_areas()) {
+      if (label.words.find("eys") != std::string::npos && label.words.find(':') != std::string::npos)
+        CHECK(ring.contains(label.box.center()));
+    }
   }
 }
 

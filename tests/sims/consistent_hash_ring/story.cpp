@@ -12,6 +12,7 @@
 #include "hash/xxh64.hpp"
 #include "owners.hpp"
 #include "stage/story/task_words.hpp"
+#include "stage/text/figures.hpp"
 
 using namespace microsims;
 using namespace microsims::ring_sim;
@@ -245,7 +246,7 @@ TEST_CASE("The steps with 10,000 keys describe the counts that they draw",
       CHECK(ring.turnover().all == max_keys);
       for (const auto& load : ring.piles()) {
         if (!ring.nodes().contains(load.node)) continue;
-        const std::string count = number_text(load.owned(), 0);
+        const std::string count = localize_number(number_text(load.owned(), 0));
         CHECK(play::scene_shows(session, count));
         CHECK_THAT(play::narrated(ring).describe(),
                    ContainsSubstring(fill(ring_texts::owns, {{"node", node_label(load.node)},
@@ -283,6 +284,12 @@ TEST_CASE("Only an uneven split of A's arc relieves B of its replicas",
     CHECK(ring.outcome().change.neighbor == 1);
     CHECK((ring.outcome().owned_by(6) == 3 && ring.outcome().owned_by(1) == 1));
   });
+}
+
+TEST_CASE("The ring names each key's replica, and adds up an overloaded node's keys", "[consistent-hash-ring][tasks]") {
+  play::check_outcomes("consistent-hash-ring",
+      {{"count-replicas", "place-6=140 ...", ring_texts::count_replicas_over, {"3 + 4 = 7", "A\nB\nk3"}},
+       {"count-replicas", "place-6=10 ...", ring_texts::count_replicas_result, {"F\nA\nk1\n"}}});
 }
 
 TEST_CASE("The attack finds every failure that overloads a node, even on an even ring",

@@ -12,6 +12,7 @@
 #include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "hash/xxh64.hpp"
+#include "stage/text/figures.hpp"
 
 using namespace microsims;
 using namespace microsims::ring_sim;
@@ -39,7 +40,6 @@ class RingTally {
     std::string nodes;
     Owners on_ring;
     Owners by_remainder;
-    int worst = 0;  // the heaviest load after any one loss, if the goal is about that
   };
   enum class Screen { ring, slider, remainders };
 
@@ -67,19 +67,6 @@ class RingTally {
     for (const auto& node : model().nodes()) now_.nodes += node_label(node.id);
     for (const std::string& key : key_names(shown))
       now_.by_remainder += now_.nodes[distributed::xxh64(key) % now_.nodes.size()];
-    if (goal_ == "goal-survive") now_.worst = worst_with(vnodes_);
-  }
-
-  int worst_with(unsigned vnodes) const {
-    int worst = 0;
-    for (const auto& gone : model().nodes()) {
-      distributed::Nodes rest;
-      for (const auto& node : model().nodes()) {
-        if (node.id != gone.id) rest.add(node);
-      }
-      worst = std::max(worst, busiest(owners_with(vnodes, rest)));
-    }
-    return worst;
   }
 
   void note(const Command& command) {
@@ -88,9 +75,10 @@ class RingTally {
       screen_ = command.id == "show-ring" ? Screen::ring : Screen::remainders;
       return;
     }
-    if (command.id.starts_with("goal-") || command.id == "leave-goal" ||
-        command.id == "clear-run") {
-      note_goal(command.id);
+    if (command.id == "clear-run") {
+      screen_ = Screen::ring;
+      recount();
+      before_ = now_;
       return;
     }
     const bool is_slide = command.id == "vnodes";
@@ -103,15 +91,6 @@ class RingTally {
     recount();
     if (command.id == "add-node") CHECK(now_.nodes.size() == before_.nodes.size() + 1);
     if (command.id.starts_with("remove")) CHECK(now_.nodes.size() == before_.nodes.size() - 1);
-  }
-
-  void note_goal(std::string_view id) {
-    if (id != "clear-run") goal_ = id;
-    if (goal_ == "goal-balance") vnodes_ = 1;
-    if (goal_ == "goal-survive") vnodes_ = 2;
-    screen_ = Screen::ring;
-    recount();
-    before_ = now_;
   }
 
   static int differences(const Owners& before, const Owners& after, int keys = shown) {
@@ -140,19 +119,13 @@ class RingTally {
     return owners;
   }
 
-  std::string busiest_node() const {
-    return {*std::ranges::max_element(now_.nodes, {},
-                                      [&](char node) { return held(now_.on_ring, node); })};
-  }
-
-  bool has_dots() const { return goal_ == "goal-balance" || goal_ == "goal-survive"; }
   // The counter says which keys are counted.
   bool is_sampled() const { return figure_.shows("10,000"); }
 
   void check_bars() const {
     for (const char node : now_.nodes) {
       CHECK(figure_.shows(is_sampled()
-                              ? number_text(held(now_.on_ring, node), 0)
+                              ? localize_number(phrase({held(now_.on_ring, node)}))
                               : phrase({std::string(1, node), ": ", held(tagged_owners(), node)})));
     }
   }
@@ -167,70 +140,13 @@ class RingTally {
     }
   }
 
-  // Whether the last move met the goal, or left it met.
-  bool deserves_win() const {
-    const std::size_t before = before_.nodes.size();
-    const std::size_t now = now_.nodes.size();
-    if (goal_ == "goal-join")
-      return now > before && !model().outcome().is_migrating() &&
-             differences(before_.on_ring, now_.on_ring, model().counts_sample() ? sampled : shown) >
-                 0;
-    const bool has_lost_one = before == 6 && now == 5;
-    if (goal_ == "goal-survive") return has_lost_one && before_.worst <= 2800;
-    const auto is_light = [&](char node) { return held(before_.on_ring, node) <= 2000; };
-    return goal_ == "goal-balance" && has_lost_one && vnodes_ == 1 &&
-           std::ranges::all_of(before_.nodes, is_light);
-  }
-
-  // Whatever the last goal's card says has to be true of this run.
-  void check_survival_card() const {
-    const std::string card = figure_.goals().status.sentence;
-    const std::size_t nodes = now_.nodes.size();
-    const bool has_lost_one = before_.nodes.size() == 6 && nodes == 5;
-    const bool has_survived = has_lost_one && before_.worst <= 2800;
-    const int most = busiest(now_.on_ring);
-    const std::pair<std::string, bool> claims[] = {
-        {std::string{ring_words::goal_survive_safe}, nodes == 6 && now_.worst <= 2800},
-        {fill(ring_words::goal_needs_six, {{"count", nodes}}), nodes != 6},
-        {std::string{ring_words::goal_survive_one_arc}, vnodes_ == 1 && now_.worst > 2800},
-        {std::string{ring_words::goal_survive_random}, vnodes_ > 2 && now_.worst > 2800},
-        {fill(ring_words::goal_survive_over, {{"node", busiest_node()}, {"count", most}}),
-         has_lost_one && most > 2800},
-        {fill(ring_words::goal_survive_lucky,
-              {{"node", node_label(model().outcome().change.worst_loss)}}),
-         has_lost_one && !has_survived && most <= 2800},
-        {std::string{ring_words::goal_survive_won}, has_survived},
-        {std::string{ring_words::goal_survive_won_with_two}, has_survived && vnodes_ == 2},
-        {"", nodes == 6 && now_.worst > 2800}};
-    INFO(card);
-    CHECK(std::ranges::count(claims, std::pair{card, true}) == 1);
-  }
-
-  void check_dots() const {
-    check_bars();
-    check_counter(differences(before_.on_ring, now_.on_ring, sampled), sampled);
-    const std::string said = figure_.said();
-    if (play::HasSentence(ring_words::most_keys).match(said)) {
-      CHECK_THAT(said, play::HasSentence(ring_words::most_keys, {{"node", busiest_node()},
-                                                                 {"most", busiest(now_.on_ring)}}));
-    }
-    if (screen_ == Screen::slider) {
-      const int moved = differences(before_.on_ring, now_.on_ring, sampled);
-      CHECK_THAT(said, play::HasSentence(ring_words::vnodes_migrated, {{"count", moved}}));
-    }
-    if (goal_ != "goal-survive") return;
-    check_survival_card();
-    if (now_.nodes.size() != 6) return;
-    CHECK(figure_.shows(number_text(now_.worst, 0)));
-    if (before_.nodes.size() == 6) CHECK(said.find(number_text(now_.worst, 0)) != said.npos);
-  }
-
   void check_ring() const {
-    const Owners tags = tagged_owners();
-    if (!model().moving()) CHECK(tags == now_.on_ring.substr(0, shown));
     if (is_sampled()) {
+      CHECK_FALSE(figure_.shows("k1"));
       check_counter(differences(before_.on_ring, now_.on_ring, sampled), sampled);
     } else {
+      const Owners tags = tagged_owners();
+      if (!model().moving()) CHECK(tags == now_.on_ring.substr(0, shown));
       check_counter(differences(before_.on_ring, tags), shown);
     }
     check_bars();
@@ -238,14 +154,14 @@ class RingTally {
 
   void check_slider() const {
     check_ring();
-    REQUIRE(is_sampled() == (vnodes_ > 1));
-    if (vnodes_ == 1 || model().record().last_command_id() == "follow-key") return;
+    REQUIRE(is_sampled() == (vnodes_ >= 5));
+    if (vnodes_ < 12 || model().record().last_command_id() == "follow-key") return;
     const int most = busiest(now_.on_ring);
     const int before = busiest(owners_with(1, model().nodes()));
     CHECK(figure_.said().starts_with(
         fill(ring_words::peak_load,
              {{"most", number_text(most, 0)}, {"before", number_text(before, 0)}})));
-    if (most < before) CHECK(figure_.shows(number_text(before, 0)));
+    if (most < before) CHECK(figure_.shows(localize_number(phrase({before}))));
   }
 
   void check_remainders() const {
@@ -258,11 +174,6 @@ class RingTally {
   }
 
   void check() const {
-    CHECK(figure_.has_won() == deserves_win());
-    if (has_dots()) {
-      check_dots();
-      return;
-    }
     switch (screen_) {
       case Screen::ring:
         check_ring();
@@ -278,7 +189,6 @@ class RingTally {
 
   play::Figure& figure_;
   unsigned vnodes_ = 1;
-  std::string goal_;
   Screen screen_ = Screen::ring;
   Cluster before_;
   Cluster now_;
@@ -287,20 +197,16 @@ class RingTally {
 }  // namespace
 
 TEST_CASE(
-    "The ring's counter, tags, bars, status line and verdicts agree with a tally in random play",
+    "The ring's counter, tags, bars and status line agree with a tally in random play",
     "[consistent-hash-ring][at-random]") {
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 2 : 12); ++seed) {
     play::Figure figure{"consistent-hash-ring", phrase({"?seed=", seed}),
                         seed % 2 == 0 ? play::phone_figure : play::laptop_figure};
     RingTally tally{figure};
     figure.controls.emplace_back("clear-run");
-    for (int goal = 0; goal <= 3; ++goal) {
-      if (goal > 0) figure.start_goal(goal);
-      // Chance seldom balances the load.
-      if (goal == 2 && seed % 2 == 0) figure.use("place-2=320,place-5=140,remove-node");
-      if (goal == 3 && seed % 4 == 0) figure.use("vnodes=50,remove-node,goal-survive");
-      figure.play_at_random(4 * seed + static_cast<std::uint32_t>(goal), 6);
-      figure.use("vnodes=2,vnodes=1");
+    for (std::uint32_t round = 0; round < 4; ++round) {
+      figure.play_at_random(4 * seed + round, 6);
+      figure.use(round % 2 == 0 ? "vnodes=2,vnodes=1" : "vnodes=1,vnodes=3");
     }
   }
 }

@@ -37,7 +37,6 @@ struct RingDesign {
   std::map<Hash, NodeId> tokens;
   std::map<NodeId, int> loads;
   double bound = 0;
-  int worst = 0;  // peak_after_any_loss(), which is too slow to work out for every check
 
   bool operator==(const RingDesign&) const = default;
 
@@ -76,6 +75,7 @@ class RingWitness {
       figure.controls.emplace_back(id);
     figure.after_command = [this](const Command& command) { follow(command.id); };
     figure.check = [this] { check_sentences(); };
+    follow("clear-run");
   }
 
   bool has_added_node_that_took_keys() const {
@@ -85,11 +85,22 @@ class RingWitness {
     const auto& keys = model().outcome().keys;
     return std::ranges::any_of(keys, [](const Key& key) { return key.from != key.owner; });
   }
-  bool has_lost_node_after_balancing_by_hand() const {
-    return has_lost_one_of_six() && before_.tokens.size() == 6 && before_.peak() <= 2000;
+  bool has_survived_worst_loss_after_balancing() const {
+    return has_lost_node_of_balanced_ring_ && !is_out_of_turn_ && was_tested_ && swaps_ <= 2 && before_.tokens.size() == 8 &&
+           now_.tokens.size() == 6 && before_.peak_after_any_loss() <= 4000 && !model().moving();
   }
-  bool has_lost_node_when_any_loss_was_safe() const {
-    return has_lost_one_of_six() && before_.worst <= 2800;
+  // Each node stores its own labeled keys, and those of the node before it.
+  bool has_placed_node_within_limit() const {
+    if (now_.tokens.size() != 6 || model().moving()) return false;
+    std::map<NodeId, int> stored;
+    for (const Key& key : model().outcome().keys) {
+      auto token = now_.tokens.lower_bound(key.point);
+      for (int replica = 0; replica < 2; ++replica, ++token) {
+        if (token == now_.tokens.end()) token = now_.tokens.begin();
+        ++stored[token->second];
+      }
+    }
+    return std::ranges::all_of(stored, [](const auto& load) { return load.second <= 4; });
   }
 
  private:
@@ -104,77 +115,35 @@ class RingWitness {
     return 0;
   }
 
-  bool has_lost_one_of_six() const {
-    return before_.loads.size() == 6 && now_.loads.size() == 5 && now_.bound == 0;
-  }
-
   void follow(const std::string& command) {
     RingDesign next{.tokens = {}, .loads = {}, .bound = model().settings().bound()};
     const auto& table = model().ring().table();
     for (std::size_t i = 0; i < table.size(); ++i) next.tokens[table.points()[i]] = table.owner(i);
-    if (next.tokens == now_.tokens) {
-      next.loads = now_.loads;
-      next.worst = now_.worst;
-    } else {
-      next.count();
-      if (model().goal_number() == 3) next.worst = next.peak_after_any_loss();
-    }
-    if (command.starts_with("goal-") || command == "clear-run") before_ = now_ = next;
+    next.count();
+    if (command.starts_with("remove-node-") && now_.tokens.size() == 4)
+      has_lost_node_of_balanced_ring_ = now_.peak() <= 2600;
+    is_out_of_turn_ |= has_lost_node_of_balanced_ring_ && command.starts_with("place-");
+    swaps_ += command.starts_with("swap-");
+    if (command == "clear-run") before_ = now_ = next;
     if (next != now_) before_ = std::exchange(now_, next);
-    if (command == "remove-node" && model().goal_number() == 3 && has_lost_one_of_six())
-      CHECK(now_.peak() == before_.worst);
+    was_tested_ |= command == "remove-worst";
+    if (command == "remove-worst") CHECK(now_.peak() == before_.peak_after_any_loss());
   }
 
-  // If the text has this sentence, then `is_true` holds of a node that it names with these values.
-  template <typename Claim>
-  void check_claim(const std::string& text, Text sentence, Claim is_true) const {
-    if (!play::HasSentence(sentence).match(text)) return;
-    INFO(text);
-    const RingDesign& larger = before_.loads.size() > now_.loads.size() ? before_ : now_;
-    CHECK(std::ranges::any_of(larger.loads, [&](const auto& load) { return is_true(load.first); }));
-  }
-
-  void check_worst_loss(const std::string& text) const {
-    check_claim(text, verdict_words::worst_loss, [&](NodeId gone) {
-      const int most = now_.worst;
-      return std::ranges::any_of(now_.without(gone).loads, [&](const auto& heir) {
-        const std::string truth =
-            fill(verdict_words::worst_loss,
-                 {{"gone", node_label(gone)}, {"node", node_label(heir.first)}, {"most", most}});
-        return heir.second == most && text.find(truth) != text.npos;
-      });
-    });
-  }
-
-  void check_load(const std::string& text, Text sentence, const char* placeholder) const {
-    check_claim(text, sentence, [&](NodeId node) {
-      if (!now_.loads.contains(node)) return false;
-      const std::string truth =
-          fill(sentence, {{"node", node_label(node)}, {placeholder, now_.loads.at(node)}});
-      return text.find(truth) != text.npos;
-    });
-  }
-
-  void check_sentences() const {
+  void check_sentences() {
+    follow("");  // starting a goal is no command
     if (!model().counts_sample() || now_.bound > 0) return;
-    const std::string said = figure_.said();
-    const std::string card = figure_.goals().status.sentence;
     const std::string described = play::narrated(model()).describe();
-    check_worst_loss(said);
-    check_worst_loss(described);
-    check_load(said, verdict_words::most_keys, "most");
-    check_load(card, verdict_words::goal_balance_won, "count");
-    check_load(card, verdict_words::goal_survive_over, "count");
-    check_claim(card, verdict_words::goal_survive_lucky, [&](NodeId gone) {
-      return card == fill(verdict_words::goal_survive_lucky, {{"node", node_label(gone)}}) &&
-             now_.peak() <= 2800 && before_.without(gone).peak() > 2800;
-    });
+    const tasks::Status verdict = figure_.verdict();
+    for (const Text sentence : {verdict_words::balance_uneven, verdict_words::balance_ruined, verdict_words::balance_one_heir, verdict_words::balance_result}) {
+      if (verdict.key == sentence) CHECK_THAT(verdict.sentence, play::HasSentence(sentence, {{"keys", now_.peak()}}));
+    }
     for (const auto& [node, keys] : now_.loads) {
       const std::string bar =
           fill(verdict_words::owns, {{"node", node_label(node)}, {"count", keys}});
       CHECK(described.find(bar) != described.npos);
     }
-    if (before_.loads.size() == now_.loads.size()) return;
+    if (before_.loads.size() == now_.loads.size() || figure_.session().tasks().is_in_task()) return;
     const bool has_joined = now_.loads.size() > before_.loads.size();
     const int moved = has_joined ? now_.loads.at(only_in(now_, before_))
                                  : before_.loads.at(only_in(before_, now_));
@@ -186,6 +155,10 @@ class RingWitness {
   play::Figure& figure_;
   RingDesign before_;
   RingDesign now_;
+  bool has_lost_node_of_balanced_ring_ = false;
+  bool is_out_of_turn_ = false;
+  bool was_tested_ = false;
+  int swaps_ = 0;
 };
 
 void check_ring_goal(int number, const std::vector<std::string_view>& openings,
@@ -204,45 +177,14 @@ TEST_CASE("The ring's first goal is won exactly when a new node has taken keys",
                   &RingWitness::has_added_node_that_took_keys);
 }
 
-TEST_CASE("The ring's second goal is won exactly when a node leaves a ring balanced by hand",
+TEST_CASE("The ring's second goal is won exactly when a balanced ring, once split, survives its worst loss",
           "[consistent-hash-ring][at-random]") {
-  check_ring_goal(2, {"", "place-2=320,place-5=140", "place-2=320,place-5=140,remove-node"},
-                  &RingWitness::has_lost_node_after_balancing_by_hand);
+  const std::string split = "place-4=360,place-3=270,remove-node-2,split-nodes";
+  check_ring_goal(2, {"", "place-3=360,place-4=270", split, split + ",swap-1-3,swap-2-4,remove-worst", split + ",swap-1-3,swap-1-2,remove-worst", split + ",swap-2-4,swap-1-3"},
+                  &RingWitness::has_survived_worst_loss_after_balancing);
 }
 
-TEST_CASE("The ring's third goal is won exactly when a node leaves a ring that any loss spares",
+TEST_CASE("The ring's third goal is won exactly when the new node leaves none with more than four keys",
           "[consistent-hash-ring][at-random]") {
-  check_ring_goal(3,
-                  {"", "vnodes=50,remove-node", "vnodes=2,place-5b=240,place-4b=330",
-                   "vnodes=12,remove-node-3", "vnodes=20,remove-node"},
-                  &RingWitness::has_lost_node_when_any_loss_was_safe);
-}
-
-TEST_CASE("Swapping two of the ring's nodes changes no verdict", "[consistent-hash-ring]") {
-  using Positions = std::vector<std::vector<int>>;  // by node and token
-  const std::pair<int, Positions> designs[] = {
-      {2, {{30}, {90}, {150}, {210}, {270}, {330}}},
-      {2, {{30}, {60}, {150}, {210}, {270}, {330}}},
-      {3, {{30, 210}, {300, 60}, {90, 240}, {120, 360}, {270, 150}, {180, 330}}},
-      {3, {{30, 210}, {300, 60}, {90, 240}, {120, 360}, {270, 150}, {180, 170}}}};
-  const auto verdict = [](int goal, const Positions& positions, const std::string& removal) {
-    play::Figure figure{"consistent-hash-ring", "", play::undrawn_figure};
-    figure.start_goal(goal);
-    figure.use(phrase({"vnodes=", positions[0].size()}));
-    for (NodeId node = 1; node <= 6; ++node) {
-      for (unsigned token = 0; token < positions[0].size(); ++token)
-        figure.use(phrase({placement_id(node, token), "=", positions[node - 1][token]}));
-    }
-    figure.use(removal);
-    return figure.goals().status.kind;
-  };
-  for (const auto& [goal, positions] : designs) {
-    for (NodeId node = 2; node <= 6; ++node) {
-      INFO("goal " << goal << ", A and " << node_label(node));
-      Positions swapped = positions;
-      std::swap(swapped[0], swapped[node - 1]);
-      CHECK(verdict(goal, positions, removal_id(1)) == verdict(goal, swapped, removal_id(node)));
-      CHECK(verdict(goal, positions, "remove-node") == verdict(goal, swapped, "remove-node"));
-    }
-  }
+  check_ring_goal(3, {"", "", "place-6=10"}, &RingWitness::has_placed_node_within_limit);
 }

@@ -5,6 +5,7 @@
 #include "keys.hpp"
 #include "narrated.hpp"
 #include "promises.hpp"
+#include "stage/text/figures.hpp"
 #include "stage/text/text.hpp"
 
 using namespace microsims;
@@ -28,7 +29,7 @@ std::string untrue(const ConsistentHashRing& sim) {
   if (says(news, key::peak_load)) {
     const double mean = max_keys / static_cast<double>(sim.nodes().size());
     for (const int vnodes : {1, sim.settings().vnodes}) {
-      const std::string peak = number_text(mean * sim.spread_with(vnodes).max_over_mean(), 0);
+      const std::string peak = localize_number(number_text(mean * sim.spread_with(vnodes).max_over_mean(), 0));
       if (news.find(peak) == news.npos) return "the status line misquotes a peak load";
     }
   }
@@ -57,9 +58,7 @@ std::string broken(const ConsistentHashRing& sim) {
   const auto& change = sim.outcome().change;
   int moved = 0;
   for (const auto& key : sim.outcome().keys) {
-    // The keys that a goal hides change owners without a migration.
-    const bool is_hidden_move = sim.is_load_goal() && change.node != 0 && key.from != key.owner;
-    moved += key.migrates() || is_hidden_move;
+    moved += key.migrates();
     if (!sim.nodes().contains(key.owner)) return "a key belongs to a node that is gone";
     if (!key.migrates() || sim.capacity()) continue;
     const bool arrives = key.owner == change.node && change.kind != Kind::left;
