@@ -99,12 +99,15 @@ TEST_CASE("In a stored link, Add Node brings a removed node back", "[consistent-
 TEST_CASE("A stored link into a goal keeps that goal's ring", "[consistent-hash-ring]") {
   const Sim& sim = *find_sim("consistent-hash-ring");
   const auto state_of = [&](std::string_view moves) {
-    return play::state(play::open(sim, phrase({"?link-version=0.13.0&seed=1&at=9&do=", moves}))->model());
+    return play::state(
+        play::open(sim, phrase({"?link-version=0.13.0&seed=1&at=9&do=", moves}))->model());
   };
-  CHECK(state_of("add-node@0,place-1=100@0,goal-join@1,add-node@1,leave-goal@8") == state_of("add-node@1"));
+  CHECK(state_of("add-node@0,place-1=100@0,goal-join@1,add-node@1,leave-goal@8") ==
+        state_of("add-node@1"));
 
   std::vector<std::string> warnings;
-  const auto session = play::open(sim, "?link-version=0.13.0&vnodes=9&do=goal-balance@0,place-2=320@1&at=9", &warnings);
+  const auto session = play::open(
+      sim, "?link-version=0.13.0&vnodes=9&do=goal-balance@0,place-2=320@1&at=9", &warnings);
   const auto& ring = play::model_of<ConsistentHashRing>(*session);
   CHECK((ring.nodes().size() == 6 && ring.settings().vnodes == 1 && ring.counts_sample()));
   CHECK((session->find("place-2")->number() == 320 && session->find("place-6")->number() == 260));

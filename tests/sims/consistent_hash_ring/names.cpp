@@ -31,7 +31,8 @@ Hash hash_of_name(const std::string& name) {
   return static_cast<Hash>(distributed::xxh64(name) >> 32);
 }
 
-void check_no_overlap(const Session& session, const std::vector<Canvas::OccupiedArea>& areas, ImVec2 size) {
+void check_no_overlap(const Session& session, const std::vector<Canvas::OccupiedArea>& areas,
+                      ImVec2 size) {
   const Box canvas = Box{0, 0, size.x, size.y}.inset_by(-1);
   for (std::size_t i = 0; i < areas.size(); ++i) {
     const Canvas::OccupiedArea& text = areas[i];
@@ -51,8 +52,8 @@ void check_no_overlap(const Session& session, const std::vector<Canvas::Occupied
 std::string words_of_task(const Session& session, const Watched& watched) {
   const TaskPlayer& player = session.tasks();
   const TaskWords words = task_words(player);
-  std::string all = phrase({words.sentence, " ", words.task, " ", words.note, " ",
-                            play::narrated(session).describe()});
+  std::string all = phrase(
+      {words.sentence, " ", words.task, " ", words.note, " ", play::narrated(session).describe()});
   const tasks::Sentences texts = player.task().sentences();
   for (const Text text : {texts.title, texts.why, texts.broke, texts.hints[0], texts.hints[1]})
     append(all, {" ", with_placeholders_filled(player, text)});
@@ -80,7 +81,8 @@ TEST_CASE("Names set the counts, and their hashes are the positions", "[consiste
   figure.use("remove-node-4,remove-node-2");
   CHECK_FALSE(ring.can_remove());
 
-  const auto counted = play::open(*find_sim("consistent-hash-ring"), phrase({"nodes=6&keys=9&", cache_names}));
+  const auto counted =
+      play::open(*find_sim("consistent-hash-ring"), phrase({"nodes=6&keys=9&", cache_names}));
   CHECK((counted->find("nodes")->number() == 6 && counted->find("keys")->number() == 9));
 }
 
@@ -124,7 +126,8 @@ TEST_CASE("A link has names only if the ring does", "[consistent-hash-ring]") {
   CHECK_THAT(play::link_to(*play::open(sim, "")), !ContainsSubstring("names"));
   const auto named = play::open(sim, cache_names);
   play::press(*named, "add-node");
-  CHECK(play::state(play::open(sim, play::link_to(*named))->model()) == play::state(named->model()));
+  CHECK(play::state(play::open(sim, play::link_to(*named))->model()) ==
+        play::state(named->model()));
 }
 
 TEST_CASE("Every task has the author's names and none of ours, and its solution wins",
@@ -138,9 +141,9 @@ TEST_CASE("Every task has the author's names and none of ours, and its solution 
       const auto session = play::open(sim, names);
       const auto check = [&] {
         Watched watched{*session};
- watched.options.size = {390, 410};
- watched.frame();
- watched.frame(10);
+        watched.options.size = {390, 410};
+        watched.frame();
+        watched.frame(10);
         const std::string words = words_of_task(*session, watched);
         INFO(words);
         CHECK_FALSE(std::regex_search(words, ours));
@@ -161,7 +164,8 @@ TEST_CASE("Nothing overlaps in a figure with names", "[consistent-hash-ring][at-
       play::Figure figure{"consistent-hash-ring", names, size};
       figure.controls.emplace_back("replicas");
       figure.check = [&] {
-        if (!figure.session().model().moving()) check_no_overlap(figure.session(), figure.drawn(), size);
+        if (!figure.session().model().moving())
+          check_no_overlap(figure.session(), figure.drawn(), size);
       };
       figure.use("remove-node,follow-key=1");
       figure.settle();

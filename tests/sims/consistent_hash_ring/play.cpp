@@ -8,6 +8,7 @@
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../narrated.hpp"
+#include "../task_walk.hpp"
 #include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/cast/layout.hpp"
@@ -138,7 +139,8 @@ TEST_CASE("A tap lifts a node and shows its own chip, until the next move",
   }
 }
 
-TEST_CASE("The load can be balanced with two drags, which the bars preview", "[consistent-hash-ring]") {
+TEST_CASE("The load can be balanced with two drags, which the bars preview",
+          "[consistent-hash-ring]") {
   for (const ImVec2 size : figure_boards) {
     HeldRing ring{"?task=balance", size};
     for (const auto& [node, degrees] : {std::pair<NodeId, int>{3, 360}, {4, 270}}) {
@@ -152,7 +154,8 @@ TEST_CASE("The load can be balanced with two drags, which the bars preview", "[c
   }
 }
 
-TEST_CASE("A lifted node's circles are explained, in the figure and in its goals", "[consistent-hash-ring]") {
+TEST_CASE("A lifted node's circles are explained, in the figure and in its goals",
+          "[consistent-hash-ring]") {
   for (const ImVec2 size : figure_boards) {
     for (const auto& [goal, node] : {std::pair{1, 3U}, {2, 3U}, {3, 6U}}) {
       play::Figure figure{"consistent-hash-ring", "", size};
@@ -163,9 +166,9 @@ TEST_CASE("A lifted node's circles are explained, in the figure and in its goals
   }
 }
 
-
 TEST_CASE("The news says why that node left, or why no more can", "[consistent-hash-ring]") {
-  for (const auto& [removal, reason] : {std::pair{"remove-node", figure_words::picked_at_random}, {"remove-node-1", figure_words::at_minimum}}) {
+  for (const auto& [removal, reason] : {std::pair{"remove-node", figure_words::picked_at_random},
+                                        {"remove-node-1", figure_words::at_minimum}}) {
     play::Figure figure{"consistent-hash-ring"};
     figure.use(removal);
     figure.settle();
@@ -181,7 +184,9 @@ TEST_CASE("The slider brings in one thing at a time", "[consistent-hash-ring]") 
     for (int vnodes = 2; vnodes <= max_vnodes; ++vnodes) {
       INFO(vnodes);
       figure.use(phrase({"vnodes=", vnodes}));
-      const int things = int{figure.shows("10,000")} + int{figure.shows(figure_words::with_one_each)} + int{figure.shows("Std dev")};
+      const int things = int{figure.shows("10,000")} +
+                         int{figure.shows(figure_words::with_one_each)} +
+                         int{figure.shows("Std dev")};
       CHECK((things == before || (things == before + 1 && vnodes > 2)));
       CHECK(figure.shows("k10") != figure.shows("10,000"));
       before = things;
@@ -190,7 +195,8 @@ TEST_CASE("The slider brings in one thing at a time", "[consistent-hash-ring]") 
   }
 }
 
-TEST_CASE("A press on a disabled button only finishes the ring's animation", "[consistent-hash-ring]") {
+TEST_CASE("A press on a disabled button only finishes the ring's animation",
+          "[consistent-hash-ring]") {
   play::Figure figure{"consistent-hash-ring"};
   figure.use("add-node");
   CHECK_FALSE(figure.session().model().is_playing_run());
@@ -209,8 +215,7 @@ TEST_CASE("A move's count waits for its animation, and a join under a load limit
   CHECK(heard_from_ring(limited) == fill(figure_words::none_joined, {{"node", "F"}, {"all", 10}}));
 }
 
-TEST_CASE("A listener hears the sample's size",
-          "[consistent-hash-ring]") {
+TEST_CASE("A listener hears the sample's size", "[consistent-hash-ring]") {
   play::Figure figure{"consistent-hash-ring"};
   figure.use("add-node,vnodes=50");
   figure.settle();
@@ -309,5 +314,3 @@ TEST_CASE("The counter never breaks at its slash", "[consistent-hash-ring]") {
     }
   }
 }
-
-

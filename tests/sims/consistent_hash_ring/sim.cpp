@@ -48,7 +48,8 @@ TEST_CASE("The figure has the counter inside the ring and the histogram below it
     CHECK(ring_label(watched, "C: 3").y > ring.bottom());
     CHECK(play::scene_shows(session, "Keys migrated: 0 / Total keys: 10", size));
     for (const auto& label : watched.scene.occupied_areas()) {
-      if (label.words.find("eys") != std::string::npos && label.words.find(':') != std::string::npos)
+      if (label.words.find("eys") != std::string::npos &&
+          label.words.find(':') != std::string::npos)
         CHECK(ring.contains(label.box.center()));
     }
   }

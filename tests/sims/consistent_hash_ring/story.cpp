@@ -286,9 +286,14 @@ TEST_CASE("Only an uneven split of A's arc relieves B of its replicas",
   });
 }
 
-TEST_CASE("The ring names each key's replica, and adds up an overloaded node's keys", "[consistent-hash-ring][tasks]") {
-  play::check_outcomes("consistent-hash-ring",
-      {{"count-replicas", "place-6=140 ...", ring_texts::count_replicas_over, {"3 + 4 = 7", "A\nB\nk3"}},
+TEST_CASE("The ring names each key's replica, and adds up an overloaded node's keys",
+          "[consistent-hash-ring][tasks]") {
+  play::check_outcomes(
+      "consistent-hash-ring",
+      {{"count-replicas",
+        "place-6=140 ...",
+        ring_texts::count_replicas_over,
+        {"3 + 4 = 7", "A\nB\nk3"}},
        {"count-replicas", "place-6=10 ...", ring_texts::count_replicas_result, {"F\nA\nk1\n"}}});
 }
 

@@ -196,9 +196,8 @@ class RingTally {
 
 }  // namespace
 
-TEST_CASE(
-    "The ring's counter, tags, bars and status line agree with a tally in random play",
-    "[consistent-hash-ring][at-random]") {
+TEST_CASE("The ring's counter, tags, bars and status line agree with a tally in random play",
+          "[consistent-hash-ring][at-random]") {
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 2 : 12); ++seed) {
     play::Figure figure{"consistent-hash-ring", phrase({"?seed=", seed}),
                         seed % 2 == 0 ? play::phone_figure : play::laptop_figure};

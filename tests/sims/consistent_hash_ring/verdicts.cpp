@@ -9,6 +9,7 @@
 #include "../goal_play.hpp"
 #include "../has_sentence.hpp"
 #include "../narrated.hpp"
+#include "../task_walk.hpp"
 #include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "hash/xxh64.hpp"
@@ -86,8 +87,9 @@ class RingWitness {
     return std::ranges::any_of(keys, [](const Key& key) { return key.from != key.owner; });
   }
   bool has_survived_worst_loss_after_balancing() const {
-    return has_lost_node_of_balanced_ring_ && !is_out_of_turn_ && was_tested_ && swaps_ <= 2 && before_.tokens.size() == 8 &&
-           now_.tokens.size() == 6 && before_.peak_after_any_loss() <= 4000 && !model().moving();
+    return has_lost_node_of_balanced_ring_ && !is_out_of_turn_ && was_tested_ && swaps_ <= 2 &&
+           before_.tokens.size() == 8 && now_.tokens.size() == 6 &&
+           before_.peak_after_any_loss() <= 4000 && !model().moving();
   }
   // Each node stores its own labeled keys, and those of the node before it.
   bool has_placed_node_within_limit() const {
@@ -135,8 +137,10 @@ class RingWitness {
     if (!model().counts_sample() || now_.bound > 0) return;
     const std::string described = play::narrated(model()).describe();
     const tasks::Status verdict = figure_.verdict();
-    for (const Text sentence : {verdict_words::balance_uneven, verdict_words::balance_ruined, verdict_words::balance_one_heir, verdict_words::balance_result}) {
-      if (verdict.key == sentence) CHECK_THAT(verdict.sentence, play::HasSentence(sentence, {{"keys", now_.peak()}}));
+    for (const Text sentence : {verdict_words::balance_uneven, verdict_words::balance_ruined,
+                                verdict_words::balance_one_heir, verdict_words::balance_result}) {
+      if (verdict.key == sentence)
+        CHECK_THAT(verdict.sentence, play::HasSentence(sentence, {{"keys", now_.peak()}}));
     }
     for (const auto& [node, keys] : now_.loads) {
       const std::string bar =
@@ -177,14 +181,19 @@ TEST_CASE("The ring's first goal is won exactly when a new node has taken keys",
                   &RingWitness::has_added_node_that_took_keys);
 }
 
-TEST_CASE("The ring's second goal is won exactly when a balanced ring, once split, survives its worst loss",
-          "[consistent-hash-ring][at-random]") {
+TEST_CASE(
+    "The ring's second goal is won exactly when a balanced ring, once split, survives its worst "
+    "loss",
+    "[consistent-hash-ring][at-random]") {
   const std::string split = "place-4=360,place-3=270,remove-node-2,split-nodes";
-  check_ring_goal(2, {"", "place-3=360,place-4=270", split, split + ",swap-1-3,swap-2-4,remove-worst", split + ",swap-1-3,swap-1-2,remove-worst", split + ",swap-2-4,swap-1-3"},
+  check_ring_goal(2,
+                  {"", "place-3=360,place-4=270", split, split + ",swap-1-3,swap-2-4,remove-worst",
+                   split + ",swap-1-3,swap-1-2,remove-worst", split + ",swap-2-4,swap-1-3"},
                   &RingWitness::has_survived_worst_loss_after_balancing);
 }
 
-TEST_CASE("The ring's third goal is won exactly when the new node leaves none with more than four keys",
-          "[consistent-hash-ring][at-random]") {
+TEST_CASE(
+    "The ring's third goal is won exactly when the new node leaves none with more than four keys",
+    "[consistent-hash-ring][at-random]") {
   check_ring_goal(3, {"", "", "place-6=10"}, &RingWitness::has_placed_node_within_limit);
 }

@@ -29,7 +29,8 @@ std::string untrue(const ConsistentHashRing& sim) {
   if (says(news, key::peak_load)) {
     const double mean = max_keys / static_cast<double>(sim.nodes().size());
     for (const int vnodes : {1, sim.settings().vnodes}) {
-      const std::string peak = localize_number(number_text(mean * sim.spread_with(vnodes).max_over_mean(), 0));
+      const std::string peak =
+          localize_number(number_text(mean * sim.spread_with(vnodes).max_over_mean(), 0));
       if (news.find(peak) == news.npos) return "the status line misquotes a peak load";
     }
   }
