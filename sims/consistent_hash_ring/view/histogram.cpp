@@ -48,7 +48,7 @@ struct Histogram {
   bool has_blocks;
 
   float em = board.em();
-  float width = std::min(0.84f * pitch, 4.4f * em);
+  float width = std::min(0.84f * pitch, (model.names().has_own_keys() ? 7.f : 4.4f) * em);
   bool is_figure = board.has_layout(Layout::specified);
   int limit = key_limit(board, model);
 
@@ -86,6 +86,13 @@ struct Histogram {
       board.box(span(x, limit, pile.stored() - limit).inset_by(-1), 4,
                 {0, board.hue(Color::bad).fill, 0.2f * em});
     }
+  }
+
+  // All piles are labeled alike, so the longest name decides.
+  bool do_names_fit(std::string_view ending) const {
+    return std::all_of(model.piles().begin(), model.piles().end(), [&](const Pile& pile) {
+      return board.fits(phrase({model.names().node(pile.node), ending}), pitch - 5);
+    });
   }
 
   bool has_room_for_counts() const { return pitch >= 2.6f * em; }
@@ -133,9 +140,7 @@ struct Histogram {
     const Anchor foot = below(span(x, 0, 0), 0.25f);
     const ImU32 color =
         model.is_overloaded(pile.node, limit) ? board.hue(Color::bad).text : own.text;
-    // The bars are alike, whatever their counts.
-    if (board.fits(phrase({model.names().node(pile.node), ": 0,000"}), pitch - 0.2f * em) &&
-        pitch >= 4.6f * em) {
+    if (do_names_fit(": 0,000")) {
       board.text(foot, phrase({model.names().node(pile.node), ": ", count}), {.color = color});
       return;
     }
@@ -169,8 +174,12 @@ struct Histogram {
     const std::string node = model.names().node(pile.node);
     const std::string count = has_blocks ? phrase({": ", number_text(pile.stored(), 0)}) : "";
     const std::string mark = model.names().mark(pile.node);
-    // "1: 3" would pass for a ratio.
-    const std::string label = board.fitting({node + count, node, mark}, pitch - 5);
+    std::string label = board.fitting({mark + count, mark}, pitch - 5);
+    if (do_names_fit(has_blocks ? ": 0" : "")) {
+      label = board.fitting({node + count, node}, pitch - 5);
+    } else if (limit == 0 && do_names_fit("")) {
+      label = node;  // without a limit to meet, the blocks are count enough
+    }
     const bool is_hot = model.is_overloaded(pile.node, limit);
     write(below(span(x, 0, 0), 0.25f), label, is_hot ? board.hue(Color::bad).text : own.text);
   }

@@ -21,10 +21,12 @@ float hub_width(const Board& board, const Dial& dial) {
   return width;
 }
 
-// A line that has to give way to the keys.
-void write_if_free(Board& board, const Anchor& at, std::string_view words, const Type& type) {
-  if (board.is_free(board.box_at(at, board.measure(words, type)).inset_by(0.1f * board.em())))
-    board.text(at, words, type);
+// For a line that has to give way to the keys. Returns whether it was written.
+bool write_if_free(Board& board, const Anchor& at, std::string_view words, const Type& type) {
+  const Box place = board.box_at(at, board.measure(words, type));
+  if (!board.is_free(place.inset_by(0.1f * board.em()))) return false;
+  board.text(at, words, type);
+  return true;
 }
 
 // A number, and the line above or below it that says what it is.
@@ -252,9 +254,14 @@ void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& 
   }
 }
 
-Box counter_room(const Board& board, const ConsistentHashRing& model, const Dial& dial) {
+std::vector<Box> counter_room(const Board& board, const ConsistentHashRing& model,
+                              const Dial& dial) {
   const Point size = counter_shape(board, model, dial).size;
-  return Box::around(dial.center, size.x + 0.4f * board.em(), size.y + 0.2f * board.em());
+  const Box counter = Box::around(dial.center, size.x, size.y);
+  std::vector<Box> room{counter.inset_by(-0.1f * board.em())};
+  if (model.settings().replicas() == 1)
+    room.push_back(board.box_at(below(counter, 0.25f), chip_size(board, texts::compare_hash_mod)));
+  return room;
 }
 
 void draw_counter(Board& board, const ConsistentHashRing& model, const RingPicture& picture) {
@@ -271,7 +278,9 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   }
   if (model.counts_sample()) return;
   // On one line, this would touch the keys of a small ring.
-  write_if_free(board, above(box, 0.3f), phrase({"0–360°\n", texts::hash_space}), note);
+  const Box name = board.box_at(above(box, 0.3f), board.measure(texts::hash_space, note));
+  if (write_if_free(board, name.center(), texts::hash_space, note))
+    write_if_free(board, above(name, -0.1f), "0–360°", note);
 }
 
 }  // namespace microsims::ring_sim

@@ -5,8 +5,9 @@
 
 namespace microsims::ring_sim {
 
-/// The most room that the figure's counter can take.
-Box counter_room(const cast::Board& board, const ConsistentHashRing& model, const Dial& dial);
+/// The most room that the figure's counter and its chip can take.
+std::vector<Box> counter_room(const cast::Board& board, const ConsistentHashRing& model,
+                              const Dial& dial);
 /// The middle of the figure's ring: the counter, and the way to compare a change with hash % N.
 void draw_counter(cast::Board& board, const ConsistentHashRing& model, const RingPicture& picture);
 /// The middle of a story's ring: the one number that the step is about.

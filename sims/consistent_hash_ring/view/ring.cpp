@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "consistent_hash_ring/balancing.hpp"
 #include "consistent_hash_ring/staging.hpp"
@@ -18,7 +19,7 @@ int key_limit(const Board& board, const ConsistentHashRing& model) {
 }
 
 RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Dial& dial,
-                         Point dock, const Box& counter)
+                         Point dock, std::vector<Box> hub)
     : board_(board),
       model_(model),
       outcome_(model.outcome()),
@@ -29,7 +30,7 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Di
     probe_ = model.probe(outcome_.found - (outcome_.demo_progress(Demo::pick) < 1));
   }
   place_tokens();
-  place_keys(counter);
+  place_keys(std::move(hub));
   board.disc(dial.center, dial.radius, {board.theme().board});
   if (board.shows(Part::balancing) && model.settings().vnodes > 1) {
     offer_swaps();
@@ -91,13 +92,13 @@ void RingPicture::place_tokens() {
   }
 }
 
-void RingPicture::place_keys(const Box& counter) {
+void RingPicture::place_keys(std::vector<Box> hub) {
   std::vector<TaggedKey> keys;
   for (std::size_t i = 0; labels_keys_ && i < outcome_.keys.size(); ++i)
     keys.push_back({i, outcome_.keys[i].point});
   if (probe_) keys.push_back({probe_->index, probe_->point});
   const float em = board_.em();
-  const Box hub[] = {counter, Box::around(dial_.center, 6 * em, 4.6f * em)};
+  hub.push_back(Box::around(dial_.center, 6 * em, 4.6f * em));
   const float radius = shows_replicas()
                            ? replica_radius(model_.settings().replicas() - 1) - 0.4f * em
                            : dial_.radius - dial_.band() - 0.15f * em;
@@ -373,6 +374,11 @@ Box RingPicture::draw_node(const Token& token) const {
   const bool is_hot = health == Health::overloaded;
   Color color = token.node == outcome_.change.node ? Color::write : Color::idle;
   if (is_hot) color = Color::bad;
+  // Where only some tokens move, the cast's own glow is too faint to tell them apart.
+  if (token.is_movable && board_.shows(Part::balancing)) {
+    board_.disc(token.at + Point{0, 0.12f * dial_.token}, 1.4f * dial_.token,
+                {mixed(theme.region, hue.fill, 0.35f), hue.text, 0.1f * board_.em()});
+  }
   const Box bounds =
       draw_server(board_, {.at = token.at,
                            .radius = dial_.token,
@@ -382,7 +388,7 @@ Box RingPicture::draw_node(const Token& token) const {
                            .glows = token.is_movable && !is_hot && board_.shows(Part::movable),
                            .chips = {.is_owner_tappable = false},
                            .hue = &hue,
-                           .group = is_spare ? "spare" : ""});
+                           .group = is_spare ? "spare" : phrase({token.index, " "})});
   return bounds.inset_by(health == Health::up ? 0 : -0.3f * dial_.token);
 }
 

@@ -43,9 +43,9 @@ int key_limit(const cast::Board& board, const ConsistentHashRing& model);
 class RingPicture {
  public:
   /// Draws the ground and lets nodes be dragged, since the rest of the picture previews the move.
-  /// The next node to join waits at `dock`, and the keys keep clear of `counter`.
+  /// The next node to join waits at `dock`, and the keys keep clear of the boxes in `hub`.
   RingPicture(cast::Board& board, const ConsistentHashRing& model, const Dial& dial,
-              cast::Point dock, const Box& counter);
+              cast::Point dock, std::vector<Box> hub);
 
   void draw();
   /// Draws what passes over everything else: migrating keys, and a node in the learner's hand.
@@ -68,7 +68,7 @@ class RingPicture {
 
  private:
   void place_tokens();
-  void place_keys(const Box& counter);
+  void place_keys(std::vector<Box> hub);
   void offer_drags();
   void offer_swaps();
   void offer_drag(Token& token);

@@ -63,8 +63,8 @@ constexpr Plans narrow_plans{
     .with_load = {.dial = {.center = {195, 158}, .radius = 112, .token = 16},
                   .zone = {.width = 390, .height = 314},
                   .dock = {195, 150},
-                  .legend = {.x = 6, .y = 314, .width = 82, .height = 96},
-                  .piles = {.x = 88, .y = 330, .width = 300, .height = 80}}};
+                  .legend = {.x = 6, .y = 314, .width = 88, .height = 96},
+                  .piles = {.x = 98, .y = 330, .width = 290, .height = 80}}};
 
 // The ring is as large as the board allows, and the histogram gets the rest. With 10,000 keys the bars
 // are the result, so the ring makes room for them.
@@ -103,7 +103,7 @@ struct RingScene {
   float em = board.em();
   bool is_figure = board.has_layout(Layout::specified);
   RingPicture picture{board, model, dial, plan.dock,
-                      is_figure ? counter_room(board, model, dial) : Box{}};
+                      is_figure ? counter_room(board, model, dial) : std::vector<Box>{}};
   Outskirts outskirts{board, dial, plan.zone};
   NodeId chip_in_hub = 0;  // the node whose chip has no room beside it
 
@@ -244,9 +244,14 @@ struct RingScene {
       draw_histogram(board, is_figure || model.counts_sample() ? picture.shown() : model,
                      plan.legend, piles);
     }
-    draw_zero();
+    // An author's names matter more than the label of 0°.
+    const bool has_names = model.names().has_own_nodes();
+    if (!has_names) draw_zero();
     offer_actions();
-    name_nodes();
+    if (has_names) {
+      name_nodes();
+      draw_zero();
+    }
     if (chip_in_hub != 0) {
       const Box chip = draw_chip(board, dial.center, chip_of(chip_in_hub));
       draw_if_free(board, above(chip, 0.2f),

@@ -293,8 +293,8 @@ TEST_CASE("The ring names each key's replica, and adds up an overloaded node's k
       {{"count-replicas",
         "place-6=140 ...",
         ring_texts::count_replicas_over,
-        {"3 + 4 = 7", "A\nB\nk3"}},
-       {"count-replicas", "place-6=10 ...", ring_texts::count_replicas_result, {"F\nA\nk1\n"}}});
+        {"3 + 4 = 7", "A\nB\n"}},
+       {"count-replicas", "place-6=10 ...", ring_texts::count_replicas_result, {"F\nA\n"}}});
 }
 
 TEST_CASE("The attack finds every failure that overloads a node, even on an even ring",
