@@ -210,7 +210,6 @@ Status balance_goal(const Attempt& attempt, const ConsistentHashRing& model) {
     case Balancing::split:
       return note(outcome.swaps < max_swaps ? texts::balance_split : texts::balance_last_swap);
     case Balancing::tested:
-      if (outcome.is_migrating()) return {};
       return model.sample().most <= survivable_load ? say(won, texts::balance_result)
                                                     : say(lost, texts::balance_one_heir);
   }

@@ -193,10 +193,10 @@ void ConsistentHashRing::declare_touches() {
 }
 
 void ConsistentHashRing::declare_placement(NodeId node, unsigned token) {
-  const auto range = [] { return Range{0, 360, Placements::step}; };
+  const auto range = [this] { return Range{0, 360, static_cast<double>(placement_step())}; };
   const auto chosen = [this, node, token]() -> double {
     const int degrees = nodes().contains(node) ? placements_.degrees[node - 1][token] : 0;
-    return degrees - degrees % Placements::step;
+    return degrees - degrees % placement_step();
   };
   const auto choose = [this, node, token](double degrees) {
     place(node, token, static_cast<int>(degrees));

@@ -79,6 +79,10 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   Hash home_of(const Node& node, unsigned token = 0) const {
     return placements_.point_of(node, token);
   }
+  /// The degrees between the positions that can be chosen. The bunched ring is about whole quarters.
+  int placement_step() const {
+    return settings_.positions == Settings::Positions::bunched ? 30 : Placements::step;
+  }
   /// The node that would join next.
   NodeId spare() const;
   bool can_add() const { return nodes().size() < node_limit_; }

@@ -15,10 +15,8 @@ namespace {
 
 using distributed::Ring;
 
-constexpr int snap = Placements::step;
-
-// The nearest angle that a token can have, from 10 to 360.
-int snapped(double degrees) {
+// The nearest angle that a token can have, from `snap` to 360.
+int snapped(double degrees, int snap) {
   return (static_cast<int>(std::lround(degrees / snap)) * snap + 720 - snap) % 360 + snap;
 }
 
@@ -53,7 +51,7 @@ Spots spots_after_keys(const ConsistentHashRing& model, std::span<const OtherTok
     const OtherToken next = token_after(from, tokens);
     double gap = clockwise(from, next.degrees);
     for (const Key& key : keys) gap = std::min(gap, clockwise(from, Ring::degrees(key.point)));
-    const int degrees = snapped(from + gap / 2);
+    const int degrees = snapped(from + gap / 2, model.placement_step());
     if (clockwise(from, degrees) > gap - 1) continue;  // no token fits
     spots[degrees] = fill(texts::after_key, {{"angle", angle_name(degrees)},
                                              {"key", model.names().key(i)},
@@ -67,7 +65,7 @@ Spots spots_around_ring(const ConsistentHashRing& model, std::span<const OtherTo
   Spots spots;
   for (int degrees = 30; degrees <= 360; degrees += 30) {
     const auto is_near = [degrees](const OtherToken& token) {
-      return std::abs(std::remainder(token.degrees - degrees, 360)) < snap;
+      return std::abs(std::remainder(token.degrees - degrees, 360)) < Placements::step;
     };
     if (std::any_of(tokens.begin(), tokens.end(), is_near)) continue;
     spots[degrees] =
@@ -104,27 +102,30 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& 
     if (way.length() < 0.55f * dial.radius || way.length() > dial.orbit() + 2 * dial.token)
       return std::nullopt;
     const double angle = std::atan2(double{way.x}, double{-way.y}) * 360 / full_turn;
-    int degrees = snapped(angle);
+    const int snap = model.placement_step();
+    int degrees = snapped(angle, snap);
     // Step off another token, to the side that the pointer is on.
     const int side = std::remainder(angle - degrees, 360) < 0 ? -snap : snap;
-    for (const OtherToken& other : others) {
-      if (std::abs(std::remainder(other.degrees - degrees, 360)) < 1)
-        degrees = snapped(degrees + side);
-    }
+    const auto is_there = [&](const OtherToken& other) {
+      return std::abs(std::remainder(other.degrees - degrees, 360)) < 1;
+    };
+    while (std::any_of(others.begin(), others.end(), is_there))
+      degrees = snapped(degrees + side, snap);
     return degrees == current ? std::nullopt : std::optional{degrees};
   };
 
-  touch::Movable object{.id = id,
-                        .label = fill(token.index == 0 ? texts::node_name : texts::node_second,
-                                      {{"node", model.names().node(token.node)}}),
-                        .box = dial.face(token.at),
-                        .spots = {},
-                        .command_at = [&](ImVec2 at) -> std::optional<Command> {
-                          const auto degrees = degrees_at(at);
-                          if (!degrees) return std::nullopt;
-                          return Command{id, static_cast<double>(*degrees)};
-                        },
-                        .why_not_there = texts::drop_on_ring};
+  touch::Movable object{
+      .id = id,
+      .label = fill(token.index == 0 ? texts::node_name : texts::node_second,
+                    {{"node", model.names().node(token.node)}}),
+      .box = dial.face(token.at),
+      .spots = {},
+      .command_at = [&](ImVec2 at) -> std::optional<Command> {
+        const auto degrees = degrees_at(at);
+        if (!degrees) return std::nullopt;
+        return Command{id, static_cast<double>(*degrees)};
+      },
+      .why_not_there = fill(texts::drop_on_ring, {{"step", model.placement_step()}})};
   const bool has_tags = !model.counts_sample() && model.outcome().has_named_keys();
   TokenDrag drag;
   for (const auto& [degrees, name] :

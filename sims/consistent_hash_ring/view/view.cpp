@@ -248,10 +248,6 @@ struct RingScene {
     const bool has_names = model.names().has_own_nodes();
     if (!has_names) draw_zero();
     offer_actions();
-    if (has_names) {
-      name_nodes();
-      draw_zero();
-    }
     if (chip_in_hub != 0) {
       const Box chip = draw_chip(board, dial.center, chip_of(chip_in_hub));
       draw_if_free(board, above(chip, 0.2f),
@@ -260,6 +256,10 @@ struct RingScene {
       draw_counter(board, model, picture);
     } else {
       draw_hub(board, model, picture);
+    }
+    if (has_names) {
+      name_nodes();
+      draw_zero();
     }
     picture.draw_moving_things();
   }

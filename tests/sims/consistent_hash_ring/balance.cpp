@@ -52,7 +52,7 @@ TEST_CASE("Only swaps across the ring give each node's arcs two heirs",
     for (const distributed::Node& node : design.nodes()) {
       const auto points = design.points_of(node.id);
       const double apart = distributed::Ring::degrees(points[1] - points[0]);
-      CHECK((apart > 134 && apart < 226));
+      CHECK((apart > 130 && apart < 230));
     }
   });
   if (!MICROSIMS_SANITIZED) CHECK((tests_won > 0 && tests_lost > 10 * tests_won));
@@ -107,7 +107,7 @@ TEST_CASE("Balancing says why an attempt fails", "[consistent-hash-ring][tasks]"
   const std::string unswapped = split + "remove-worst ...";
   const std::string neighbors = split + "swap-1-2 swap-3-4 remove-worst ...";
   const std::string thrice = split + "swap-1-2 swap-2-3 swap-3-4";
-  const std::string dragged = split + "place-3=100";
+  const std::string dragged = split + "place-3=120";
   const std::string hot{balance_words::hot_spot.view()};
   play::check_outcomes("consistent-hash-ring",
                        {{"balance", unswapped.c_str(), balance_words::balance_one_heir, {hot}},

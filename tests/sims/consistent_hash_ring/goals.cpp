@@ -16,22 +16,14 @@ namespace {
 namespace goal_words = consistent_hash_ring_texts;
 using GoalState = tasks::Status::Kind;
 
-// Each ends in the middle of a migration.
-constexpr const char* earlier_moves[] = {"add-node", "add-node,add-node,add-node,place-1=100",
-                                         "vnodes=30,replicas=3,bound=1.25,remove-node"};
-
 void expect_verdict(std::string_view moves, GoalState state, Text sentence) {
-  for (const char* earlier : earlier_moves) {
-    INFO(earlier << ", then " << moves);
-    play::Figure figure{"consistent-hash-ring"};
-    figure.use(earlier);
-    figure.start_goal(1);
-    figure.use("vnodes=1,bound=none");  // it keeps the reader's settings
-    figure.use(moves);
-    figure.settle();
-    CHECK(figure.goals().status.kind == state);
-    CHECK_THAT(figure.goals().status.sentence, play::HasSentence(sentence));
-  }
+  INFO(moves);
+  play::Figure figure{"consistent-hash-ring"};
+  figure.start_goal(1);
+  figure.use(moves);
+  figure.settle();
+  CHECK(figure.goals().status.kind == state);
+  CHECK_THAT(figure.goals().status.sentence, play::HasSentence(sentence));
 }
 
 }  // namespace

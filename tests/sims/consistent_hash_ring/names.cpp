@@ -56,7 +56,7 @@ std::string words_of_task(const Session& session, const Watched& watched) {
       {words.sentence, " ", words.task, " ", words.note, " ", play::narrated(session).describe()});
   const tasks::Sentences texts = player.task().sentences();
   for (const Text text : {texts.title, texts.why, texts.broke, texts.hints[0], texts.hints[1]})
-    append(all, {" ", with_placeholders_filled(player, text)});
+    append(all, {". ", with_placeholders_filled(player, text)});
   for (const Canvas::Target& target : watched.scene.targets()) append(all, {" ", target.label});
   return all;
 }

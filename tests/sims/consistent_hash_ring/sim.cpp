@@ -209,6 +209,7 @@ TEST_CASE("Going back to one virtual node restores what the histogram counted",
 TEST_CASE("A link to the ring's settings keeps the number of nodes", "[consistent-hash-ring]") {
   const Sim& sim = *find_sim("consistent-hash-ring");
   Session session{sim, 1};
+  session.navigator().play_freely();
   REQUIRE_FALSE(session.set("nodes", 5.0));
   REQUIRE_FALSE(session.set("place-1", 40.0));
   REQUIRE_FALSE(session.set("place-5", 200.0));

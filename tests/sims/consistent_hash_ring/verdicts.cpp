@@ -89,7 +89,7 @@ class RingWitness {
   bool has_survived_worst_loss_after_balancing() const {
     return has_lost_node_of_balanced_ring_ && !is_out_of_turn_ && was_tested_ && swaps_ <= 2 &&
            before_.tokens.size() == 8 && now_.tokens.size() == 6 &&
-           before_.peak_after_any_loss() <= 4000 && !model().moving();
+           before_.peak_after_any_loss() <= 4000;
   }
   // Each node stores its own labeled keys, and those of the node before it.
   bool has_placed_node_within_limit() const {
