@@ -98,7 +98,8 @@ void RingPicture::place_keys(std::vector<Box> hub) {
     keys.push_back({i, outcome_.keys[i].point});
   if (probe_) keys.push_back({probe_->index, probe_->point});
   const float em = board_.em();
-  hub.push_back(Box::around(dial_.center, 6 * em, 4.6f * em));
+  hub.push_back(Box::around(dial_.center, 6 * em,
+                            (hub.empty() ? 4.6f : 2.2f) * em));  // for a number, or just a chip
   const float radius = shows_replicas()
                            ? replica_radius(model_.settings().replicas() - 1) - 0.4f * em
                            : dial_.radius - dial_.band() - 0.15f * em;
@@ -293,11 +294,11 @@ void RingPicture::draw_stem(Hash hash, const Box& tag, ImU32 color) const {
   board_.disc(exact, 0.48f * dial_.band(), {white, ink, 0.1f * board_.em()});
 }
 
-std::vector<Plate> RingPicture::plates_of(const Key& key) const {
+std::vector<Plate> RingPicture::plates_of(const Key& key, std::size_t most) const {
   const NodeId holder = shown().outcome().holder(key);
   std::vector<Plate> plates{{model_.names().mark(holder)}};
   const std::vector<NodeId> replicas = shown().replicas_of(key);
-  for (std::size_t i = 1; i < replicas.size(); ++i)
+  for (std::size_t i = 1; i < std::min(most, replicas.size()); ++i)
     plates.push_back({model_.names().mark(replicas[i]), replica_hue(board_.theme(), replicas[i])});
   return plates;
 }
@@ -332,7 +333,7 @@ void RingPicture::draw_keys() const {
     if (is_in_flight(key)) {
       board_.box(box, 4, {board_.theme().board});
     } else {
-      draw_key(board_, box, tags_[i].words, hue, is_marked, plates_of(key),
+      draw_key(board_, box, tags_[i].words, hue, is_marked, plates_of(key, tags_[i].plates),
                plate_width(board_, model_));
     }
   }

@@ -86,7 +86,7 @@ class RingPicture {
   void draw_band() const;
   void draw_key_dots() const;
   void draw_stem(Hash hash, const Box& tag, ImU32 color) const;
-  std::vector<Plate> plates_of(const Key& key) const;
+  std::vector<Plate> plates_of(const Key& key, std::size_t most) const;
   void draw_keys() const;
   void draw_probe() const;
   cast::Health health_of(NodeId node) const;

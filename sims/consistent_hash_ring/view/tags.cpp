@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace microsims::ring_sim {
 
@@ -78,20 +79,25 @@ std::vector<Tag> hang_tags(const Board& board, const ConsistentHashRing& model, 
                            std::span<const Box> taken) {
   const float em = board.em();
   const float height = 1.4f * em;
-  const float plates = static_cast<float>(model.settings().replicas()) * plate_width(board, model);
+  const auto replicas = static_cast<std::size_t>(model.settings().replicas());
+  const float plate = plate_width(board, model);
   std::vector<float> angles;
   for (const TaggedKey& key : keys) angles.push_back(angle_of(key.point));
-  spread_out(angles, radius - 1.5f * em, {2.3f * em + plates, height + 0.3f * em});
+  spread_out(angles, radius - 1.5f * em,
+             {2.3f * em + static_cast<float>(replicas) * plate, height + 0.3f * em});
 
   std::vector<Tag> tags;
-  for (const TagWords length : {TagWords::whole, TagWords::shortened, TagWords::none}) {
+  for (const auto& [length, plates] : {std::pair{TagWords::whole, replicas},
+                                       {TagWords::shortened, replicas},
+                                       {TagWords::none, replicas},
+                                       {TagWords::none, std::size_t{1}}}) {
     tags.clear();
     for (std::size_t i = 0; i < keys.size(); ++i) {
       std::string words;
       if (length == TagWords::whole) words = model.names().key(keys[i].index);
       if (length == TagWords::shortened) words = model.names().short_key(keys[i].index);
-      const float width = board.measure(words).x + 0.5f * em + plates;
-      tags.push_back({std::move(words), {0, 0, width, height}, angles[i]});
+      const float width = board.measure(words).x + 0.5f * em + static_cast<float>(plates) * plate;
+      tags.push_back({std::move(words), {0, 0, width, height}, angles[i], plates});
     }
     if (TagRoom{dial, radius, em, {taken.begin(), taken.end()}}.hang(tags)) break;
   }

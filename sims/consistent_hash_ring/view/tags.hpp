@@ -1,7 +1,7 @@
 #pragma once
 // Where the labeled keys hang inside the ring. A tag has the key's name, then a plate for each node that stores
 // it. Hashes decide where the keys are, and an author how long their names are, so a tag steps aside where it
-// must, and all names get shorter if one tag finds no room.
+// must, and all tags say less if one finds no room.
 
 #include <span>
 #include <string>
@@ -14,7 +14,8 @@ namespace microsims::ring_sim {
 struct Tag {
   std::string words;
   Box box;
-  float angle;  // of its center
+  float angle;         // of its center
+  std::size_t plates;  // at most
 };
 
 /// A key's place among the sample's keys, and on the ring.

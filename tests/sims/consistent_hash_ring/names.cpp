@@ -33,11 +33,12 @@ Hash hash_of_name(const std::string& name) {
 
 void check_no_overlap(const Session& session, const std::vector<Canvas::OccupiedArea>& areas,
                       ImVec2 size) {
+  INFO(play::link_to(session) << " at width " << size.x);
   const Box canvas = Box{0, 0, size.x, size.y}.inset_by(-1);
   for (std::size_t i = 0; i < areas.size(); ++i) {
     const Canvas::OccupiedArea& text = areas[i];
     if (text.words.empty()) continue;
-    INFO("'" << text.words << "' at width " << size.x << " after " << play::link_to(session));
+    INFO("'" << text.words << "'");
     const Box room = text.piece.width > 0 ? text.piece.inset_by(-1) : canvas;
     CHECK((room.contains(text.box.top_left()) && room.contains(text.box.bottom_right())));
     for (std::size_t j = 0; j < areas.size(); ++j) {
