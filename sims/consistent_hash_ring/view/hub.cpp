@@ -94,7 +94,9 @@ struct CounterShape {
 CounterShape counter_shape(const Board& board, const ConsistentHashRing& model, const Dial& dial) {
   const int all = model.turnover().all;
   const bool has_dots = model.counts_sample() || !model.outcome().has_named_keys();
-  const float width = 2 * (has_dots ? 0.85f * dial.radius : dial.radius) - 2.4f * dial.band();
+  const float bands =
+      has_dots ? 2.4f : 0.7f + 1.7f * static_cast<float>(model.settings().replicas());
+  const float width = 2 * (has_dots ? 0.85f * dial.radius : dial.radius) - bands * dial.band();
   CounterShape shape{.is_one_line = board.fits(counter_text({all, all}), width), .type = {}};
   const std::vector<std::string> lines = counter_lines({all, all}, shape.is_one_line);
   shape.type = board.shrunk_to_fit(lines.back(), width, {Size::subhead});
