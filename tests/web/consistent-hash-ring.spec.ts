@@ -5,7 +5,7 @@ import {
   advance, button, controls, described, frames, middleOf, paint, pressAndAdvance, pressBy, settle, showChips, simPage,
   slideBy, target, type Part,
 } from './sim';
-import { sentence } from '../sentence.mjs';
+import { plain, sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
 import texts from '../../sims/consistent_hash_ring/texts.json';
 
@@ -160,11 +160,11 @@ test('the three goals can be met with the keyboard', async ({ page }) => {
   await activate('place-2b', 'swap-2-4');
   await expect(screen).toContainText(texts.balance_last_swap);
   await activate('remove-worst');
-  await expect(screen).toContainText(sentence(texts.balance_result));
+  await expect(screen).toContainText(sentence(plain(texts.balance_result)));
 
   await start(texts.count_replicas_title);
   await activate('place-6', 'place-6=10');
-  await expect(screen).toContainText(sentence(texts.count_replicas_result, { a: 'A', b: 'B' }));
+  await expect(screen).toContainText(plain(texts.count_replicas_result, { a: 'A', b: 'B' }));
 });
 
 test('an author’s names survive the repair of a URL', async ({ page }) => {
@@ -181,7 +181,7 @@ test('a drag of the slider counts from the ring before it, so out and back count
   await page.mouse.move(box.x + 8, y);
   await page.mouse.down();
   await page.mouse.move(box.x + box.width, y, { steps: 8 });
-  await expect.poll(() => described(page)).toMatch(sentence(texts.counter, { moved: 7569, all: '10,000' }));
+  await expect.poll(() => described(page)).toMatch(sentence(texts.counter, { moved: '7,569', all: '10,000' }));
   await page.mouse.move(box.x, y, { steps: 8 });
   await page.mouse.up();
   await expect.poll(() => described(page)).toMatch(sentence(texts.counter, { moved: 0, all: 10 }));
