@@ -8,6 +8,7 @@ import {
 import { plain, sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
 import texts from '../../sims/consistent_hash_ring/texts.json';
+import story from '../../web/page/story/story.texts.json';
 
 interface RingState {
   nodes: { id: string; label: string; fixed: boolean; keys: number; tokens: number[] }[];
@@ -162,7 +163,7 @@ test('the three goals can be met with the keyboard', async ({ page }) => {
   await activate('remove-worst');
   await expect(screen).toContainText(sentence(plain(texts.balance_result)));
 
-  await start(texts.count_replicas_title);
+  await button(page, story.goal_next).press('Enter');
   await activate('place-6', 'place-6=10');
   await expect(screen).toContainText(plain(texts.count_replicas_result, { a: 'A', b: 'B' }));
 });

@@ -377,8 +377,13 @@ Box RingPicture::draw_node(const Token& token) const {
   if (is_hot) color = Color::bad;
   // Where only some tokens move, the cast's own glow is too faint to tell them apart.
   if (token.is_movable && board_.shows(Part::balancing)) {
-    board_.disc(token.at + Point{0, 0.12f * dial_.token}, 1.4f * dial_.token,
-                {mixed(theme.region, hue.fill, 0.35f), hue.text, 0.1f * board_.em()});
+    const bool is_spot = token.index == 1 && !token.is_lifted &&
+                         std::any_of(tokens_.begin(), tokens_.end(),
+                                     [](const Token& other) { return other.is_lifted; });
+    board_.disc(
+        token.at + Point{0, 0.12f * dial_.token}, 1.4f * dial_.token,
+        {mixed(theme.region, hue.fill, 0.35f), is_spot ? board_.hue(Color::write).text : hue.text,
+         (is_spot ? 0.25f : 0.1f) * board_.em()});
   }
   const Box bounds =
       draw_server(board_, {.at = token.at,
@@ -415,8 +420,9 @@ void RingPicture::draw() {
   const std::string name = model_.names().has_own_nodes() ? model_.names().node(spare_->node)
                                                           : std::string{texts::new_node};
   const Box server = draw_node(*spare_);
-  draw_if_free(board_, below(server, 0.1f), board_.fitting({name, texts::is_new}, 0.8f * room),
-               {.color = board_.theme().text_soft, .is_bold = false});
+  const std::string words = board_.fitting({name, texts::is_new}, 0.8f * room);
+  const Box place = board_.box_at(below(server, 0.1f), board_.measure(words, {.is_bold = false}));
+  if (board_.is_free(place)) draw_note(board_, place.center(), words);
 }
 
 void RingPicture::draw_moving_things() const {
