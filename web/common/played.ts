@@ -1,6 +1,6 @@
 // Records which steps were finished and which puzzles were solved in this browser. The lists never leave the device.
 
-import { keysStartingWith, read, remove, save } from './storage';
+import { keysStartingWith, read, remove, save, WORK_EVENT } from './storage';
 import { type LocalKey, PROGRESS } from './stored';
 
 /** The sims that were touched at all. Only releases up to 0.6.1 wrote it. */
@@ -41,9 +41,9 @@ export const finishedSteps = (sim: string): string[] => readTasks(FINISHED_KEY, 
 
 export const markFinished = (sim: string, steps: string[]): void => addTasks(FINISHED_KEY, sim, steps);
 
-/** Calls `listener` when another page may have changed the progress, including while this one was in Back's cache. */
+/** Calls `listener` when another page may have changed the learner's work, including while this one was in Back's cache. */
 export function watchProgress(listener: () => void): void {
-  addEventListener('storage', listener);
+  for (const type of ['storage', WORK_EVENT]) addEventListener(type, listener);
   addEventListener('pageshow', ({ persisted }) => persisted && listener());
 }
 

@@ -1,5 +1,5 @@
-// The learner's work in localStorage. A browser may refuse to store it, as some do in a frame on another site. It then
-// lasts as long as the page, so that it can still be handed in.
+// The learner's work in localStorage. A browser may refuse to store it, because it is full or in a frame on another site.
+// The work then lasts as long as the page, so that it can still be handed in.
 
 import { localKeys, predatesErasure, readLocal, removeLocal, writeLocal } from './browser-storage';
 import type { LocalKey } from './stored';
@@ -11,32 +11,41 @@ declare global {
   }
 }
 
-/** The outermost page of this origin, so that the student page and its sim hand in the same work. */
-let holder: Window = window;
+/** The outermost page of this origin, so that a page and its sims hand in the same work. */
+export let holder: Window = window;
 while (holder.frameElement) holder = holder.parent;
 
-/** Tells the page around a frame about a change that wasn't stored, since there is no "storage" event for it. */
-export const UNSAVED_EVENT = 'microsims-unsaved';
+/** Reports a change from elsewhere that has no "storage" event: one in a frame of this page, or one that wasn't stored. */
+export const WORK_EVENT = 'microsims-work';
 
-export const read = (key: LocalKey): string => holder.microsimUnsaved?.[key] ?? readLocal(key) ?? '';
+/** Reports each change that this page makes. `detail` is its key. */
+export const OWN_WORK_EVENT = 'microsims-own-work';
+
+export const unsavedWork = (): Record<string, string> => (holder.microsimUnsaved ??= {});
+
+export const read = (key: LocalKey): string => unsavedWork()[key] ?? readLocal(key) ?? '';
+
+function announce(key: string): void {
+  dispatchEvent(new CustomEvent(OWN_WORK_EVENT, { detail: key }));
+  frameElement?.dispatchEvent(new Event(WORK_EVENT, { bubbles: true, composed: true }));
+}
 
 export function save(key: LocalKey, value: string): void {
   if (predatesErasure()) return;
-  delete holder.microsimUnsaved?.[key];
+  delete unsavedWork()[key];
   writeLocal(key, value);
-  if (read(key) === value) return;
-  (holder.microsimUnsaved ??= {})[key] = value;
-  frameElement?.dispatchEvent(new Event(UNSAVED_EVENT, { bubbles: true, composed: true }));
+  if (read(key) !== value) unsavedWork()[key] = value;
+  announce(key);
 }
 
 export function remove(key: string): void {
-  delete holder.microsimUnsaved?.[key];
+  delete unsavedWork()[key];
   removeLocal(key);
-  frameElement?.dispatchEvent(new Event(UNSAVED_EVENT, { bubbles: true, composed: true }));
+  announce(key);
 }
 
 export const keysStartingWith = (prefix: string): string[] =>
-  [...new Set([...localKeys(), ...Object.keys(holder.microsimUnsaved ?? {})])].filter((key) => key.startsWith(prefix));
+  [...new Set([...localKeys(), ...Object.keys(unsavedWork())])].filter((key) => key.startsWith(prefix));
 
 /** Whether some work will be gone once the page is closed. */
-export const hasUnsavedWork = (): boolean => Object.keys(holder.microsimUnsaved ?? {}).length > 0;
+export const hasUnsavedWork = (): boolean => Object.keys(unsavedWork()).length > 0;

@@ -18,7 +18,7 @@ export const WRITING = [
   'microsims-result-name', // replays.ts
   'microsims-result-question-',
   'microsims-result-answer-',
-  'microsims-result-homework-',
+  'microsims-result-homework-', // assignments.ts
   'microsims-program-', // node/drafts/drafts.ts
   'microsims-draft-',
 ] as const;
@@ -41,7 +41,7 @@ export const TAB = [
 export const PARAMETERS = ['program', 'progress', 'do', 'at', 'play'];
 
 // Two more things outlast a page. While storage is blocked, window.name carries unsaved work to our next page
-// (site/carry-work.ts). history.state marks a page that is retrying its download (module/module.ts).
+// (carry-work.ts). history.state marks a page that is retrying its download (module/module.ts).
 
 export type LocalKey = `${(typeof PROGRESS | typeof WRITING | typeof SETTINGS)[number]}${string}`;
 export type TabKey = `${(typeof TAB)[number]}${string}`;

@@ -14,7 +14,7 @@ import { replayKey } from './keys';
 import { HOST_CSS, togglePrintImages } from './print';
 import { fitAll, resizeFrame, sendWindowHeight } from './height';
 import { syncTheme } from './theme';
-import { QuestionElement } from './micro-question';
+import { QuestionElement, watchForResultsLink } from './micro-question';
 import { SimElement } from './micro-sim';
 import type { FrameMessage } from '../microsim';
 
@@ -72,6 +72,7 @@ if (globalThis.customElements && !customElements.get('micro-sim')) {
     for (const sim of sims()) syncTheme(sim, true); // a sim that loaded before this script replies with its height
     syncThemesAndLanguages();
     probeFrames();
+    watchForResultsLink();
   };
   if (document.body) startWatchingPage();
   else addEventListener('DOMContentLoaded', startWatchingPage);

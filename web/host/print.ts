@@ -26,6 +26,7 @@ iframe.microsim,micro-sim{vertical-align:top;transition:color 1ms}
 @media print{
 iframe[style*="--paper"]{height:auto!important;max-height:min(100vh - var(--above,0px),var(--room,100vh))!important;aspect-ratio:var(--paper)}
 iframe.microsim,micro-sim,.sim-on-paper{break-inside:avoid}
+body:has(micro-sim,iframe.microsim) :is(h1,h2,h3,h4,h5,h6){break-after:avoid}
 iframe:has(+.sim-on-paper){display:none!important}
 .sim-on-paper{display:block}
 }`;

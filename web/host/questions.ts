@@ -1,16 +1,20 @@
-// Gives each <micro-question> an answer box that saves every change, for the results page to hand in.
+// The script for a page that assigns work. It gives each <micro-question> an answer box that saves every change.
 //
 // An answer is stored under the page's path and the question's id, so rewording a question keeps it. With sim="ID", as
-// in our lessons, it is stored under that sim instead. Whatever has `data-aside` is left out of the hand-in's question.
+// in our lessons, it is stored under that sim instead. Whatever has `data-aside` is left out of the assignment, and a
+// question inside `data-optional` is handed in only if it was answered.
 
 import { predatesErasure, stopStoring } from '../common/browser-storage';
-import { element, setText } from '../common/element';
+import { carryUnsavedWork } from '../common/carry-work';
+import { element } from '../common/element';
 import { fill } from '../common/fill.mjs';
 import { watchProgress } from '../common/played';
-import { saveHomework } from '../common/replays';
-import { hasUnsavedWork, UNSAVED_EVENT } from '../common/storage';
+import { shareWork } from '../common/share-work';
 import { keepAnswer } from '../page/results/fields';
-import { addStyles, settingsFromUrl } from './frames';
+import { owners, pageKey, recordPage, watchAssignment } from './assignment';
+import { addStyles } from './frames';
+import { adoptCutOffBlocks } from './question-blocks';
+import { questionText } from './question-text';
 
 type Words = Record<'answer' | 'name' | 'unsaved' | 'too_long', string>;
 
@@ -18,11 +22,6 @@ type Words = Record<'answer' | 'name' | 'unsaved' | 'too_long', string>;
 declare const QUESTION_WORDS: Record<string, Words>;
 declare const QUESTION_CSS: string;
 
-/** The checker looks no further for the end of a heading. */
-const MAX_TITLE_LENGTH = 80;
-
-/** The questions that have a box, each with the function that fills it with the saved answer. */
-const boxes = new Map<HTMLElement, () => void>();
 const styled = new WeakSet<Document | ShadowRoot>();
 
 function addStylesOnce(tree: Document | ShadowRoot, rules: string): void {
@@ -35,44 +34,11 @@ function languageOf(question: HTMLElement): string {
   return [tag, tag.split('-')[0]!].find((each) => each in QUESTION_WORDS) ?? 'en';
 }
 
-/** The question as the student sees it, on one line. */
-function textOf(question: HTMLElement): string {
-  const copy = element('div', {}, ...[...question.childNodes].map((node) => node.cloneNode(true)));
-  for (const aside of copy.querySelectorAll('[data-aside], script, style')) aside.remove();
-  for (const image of copy.querySelectorAll('img')) image.replaceWith(image.alt);
-  for (const heading of copy.querySelectorAll('h2, h3, h4')) heading.replaceWith(`${heading.textContent!.trim()}: `);
-  for (const block of copy.querySelectorAll('p, li, br')) block.after(' ');
-  return copy.textContent!.replace(/\s+/g, ' ').trim();
-}
-
 /** The questions whose answers are stored together with this one's. */
 const groupOf = (question: HTMLElement): HTMLElement[] =>
   [...(question.getRootNode() as ParentNode).querySelectorAll<HTMLElement>('micro-question')].filter(
     (each) => each.getAttribute('sim') === question.getAttribute('sim'),
   );
-
-/** The same for every URL of a page, such as "/week-3/", "/week-3/index.html" and "/week-3.html". */
-const pageKey = (): string => encodeURIComponent(location.pathname.replace(/(\/|\/index\.html|\.html)$/, '') || '/');
-
-/** The puzzles that the page embeds or links to, as "sim/puzzle". */
-function assignedPuzzles(): string[] {
-  const found = [...document.querySelectorAll('micro-sim, iframe[src], a[href*="task="]')].flatMap((each) => {
-    const url = each.getAttribute('src') ?? each.getAttribute('href') ?? `?${each.getAttribute('settings')}`;
-    const sim = /([\w-]+)\/(main|offline)\b/.exec(url)?.[1] ?? each.getAttribute('name');
-    const task = each.getAttribute('task') ?? settingsFromUrl(url).get('task');
-    return sim && task ? `${sim}/${task}` : [];
-  });
-  return [...new Set(found)];
-}
-
-/** Lets the teacher see what was left undone. A page that was only read leaves no record. */
-function recordPage(page: string, group: HTMLElement[]): void {
-  saveHomework(page, {
-    title: (document.title || location.pathname).slice(0, MAX_TITLE_LENGTH).trim(),
-    questions: group.filter((each) => boxes.has(each)).map((each) => ({ id: each.id, question: textOf(each) })),
-    puzzles: assignedPuzzles(),
-  });
-}
 
 /** Why the question can't have a box, for its author. */
 function problemWith(question: HTMLElement, script: string): string | undefined {
@@ -82,46 +48,29 @@ function problemWith(question: HTMLElement, script: string): string | undefined 
   if (groupOf(question).find(({ id }) => id === question.id) !== question)
     return `A question above it already has the id “${question.id}”.`;
   if (question.querySelector('micro-question')) return 'It lacks its end tag, </micro-question>.';
-  if (!textOf(question)) return 'It has no text. Write the question between its tags, without blank lines.';
+  if (!questionText(question)) return 'It has no text. Write the question between its tags.';
   return undefined;
 }
 
 /** After an erasure, this page can't store anything until it starts over. */
-function refresh(): void {
-  for (const [question, load] of boxes) {
-    if (question.isConnected) load();
-    else boxes.delete(question);
-  }
-  if (!predatesErasure() || !boxes.size) return;
+function restartIfErased(): void {
+  if (!predatesErasure() || !window.microsimAssignment!()) return;
   stopStoring();
   location.reload();
 }
 
-function createBox(question: HTMLElement): HTMLElement[] {
+function createBox(question: HTMLElement, owner: string): HTMLElement[] {
   const language = languageOf(question);
   const words = QUESTION_WORDS[language]!;
   const box = element('textarea', { placeholder: words.answer, dir: 'auto', autocomplete: 'off' });
   box.setAttribute('aria-label', words.answer);
   box.setAttribute('aria-describedby', 'question');
-  const warning = element('p', { className: 'unsaved' });
-  warning.setAttribute('role', 'alert');
-  // A box prints only the lines that are scrolled into view.
-  const printed = element('div', { className: 'printed', dir: 'auto' });
   const lines = element('div', { className: 'lines' }, ...Array.from({ length: 4 }, () => element('div')));
-
-  // Read the path now. With instant navigation, it changes before the page does.
-  const [sim, page] = [question.getAttribute('sim'), pageKey()];
-  const refusal = (most: number) => fill(words.too_long, { most: most.toLocaleString(language) }, language);
-  const load = keepAnswer(box, { owner: sim || page, id: question.id, question: () => textOf(question) }, refusal);
-  boxes.set(question, () => {
-    load();
-    printed.textContent = box.value.trim();
-  });
-  box.addEventListener('input', () => {
-    if (!sim) recordPage(page, groupOf(question));
-    printed.textContent = box.value.trim();
-    setText(warning, hasUnsavedWork() ? words.unsaved : '');
-  });
+  const tooLong = (most: number) => fill(words.too_long, { most: most.toLocaleString(language) }, language);
+  const place = { owner, id: question.id, question: () => questionText(question) };
+  const { warning, printed } = keepAnswer(box, place, { tooLong, unsaved: words.unsaved });
+  owners.set(question, owner);
+  box.addEventListener('input', recordPage);
   // The page can't see that a text field has the focus, and would take "s" or a space for one of its shortcuts.
   box.addEventListener('keydown', (event) => event.stopPropagation());
   return [warning, box, printed, lines];
@@ -129,6 +78,9 @@ function createBox(question: HTMLElement): HTMLElement[] {
 
 globalThis.microsimAddBox = async (question, script) => {
   if (document.readyState === 'loading') await new Promise((parsed) => addEventListener('DOMContentLoaded', parsed));
+  // Read the path now. With instant navigation, it changes before the page does.
+  const owner = question.getAttribute('sim') || pageKey();
+  await adoptCutOffBlocks(question);
   if (!question.isConnected) return;
   const tree = question.shadowRoot ?? question.attachShadow({ mode: 'open' });
   addStylesOnce(tree, QUESTION_CSS);
@@ -139,7 +91,7 @@ globalThis.microsimAddBox = async (question, script) => {
     tree.append(element('p', { lang: 'en' }, element('b', {}, 'This question has no answer box. '), problem));
     return;
   }
-  tree.append(...createBox(question));
+  tree.append(...createBox(question, owner));
 
   const nameLine = JSON.stringify(`${QUESTION_WORDS[languageOf(question)]!.name} ${'_'.repeat(40)}`);
   addStylesOnce(
@@ -150,8 +102,10 @@ globalThis.microsimAddBox = async (question, script) => {
   // Where a class pools its results, each student gets a different run.
   for (const link of question.querySelectorAll<HTMLAnchorElement>('a[data-own-run]:not([href*="seed="])'))
     link.search += `${link.search && '&'}seed=${crypto.getRandomValues(new Uint32Array(1))[0]}`;
-  refresh();
+  restartIfErased();
 };
 
-watchProgress(refresh);
-addEventListener(UNSAVED_EVENT, refresh); // a sim's My results may have erased the answers
+carryUnsavedWork();
+shareWork();
+watchAssignment(new URL('results.html', (document.currentScript as HTMLScriptElement).src).href);
+watchProgress(restartIfErased);

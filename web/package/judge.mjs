@@ -14,7 +14,7 @@ const files = {
   'sim.wasm': bytesOf(`${moduleFolder}/sim.wasm`),
   ...interpreterFiles(),
   'runtime.mjs': await bundle('web/node/terminal.ts', { minify: true, format: 'esm', define: await constants() }),
-  'csv-stringify.mjs': await bundle('node_modules/csv-stringify/lib/sync.js', { minify: true, format: 'esm' }),
+  'csv.mjs': await bundle('web/common/csv.mjs', { minify: true, format: 'esm' }),
   'csv-stringify.LICENSE': bytesOf('node_modules/csv-stringify/LICENSE'),
 };
 for (const [name, content] of Object.entries(files)) put(`build/judge/${name}`, content);

@@ -11,6 +11,7 @@ import { initFirstScreen } from './boot/early';
 import { requireElement } from '../common/element';
 import { locale } from '../common/language';
 import { restartOnErasure } from '../common/restart';
+import { shareWork } from '../common/share-work';
 import type { Engine } from '../module/engine';
 import { reportHeight } from './api/height';
 import { keepLinksOutOfHistory, waitForHostOffer, postToHost } from '../common/host-page';
@@ -48,6 +49,7 @@ declare const AROUND_CSS: string;
 const UPDATE_INTERVAL_MS = 100;
 
 restartOnErasure();
+shareWork();
 const root = document.documentElement;
 const query = pageQuery();
 const parameters = new Parameters(query);

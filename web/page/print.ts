@@ -8,6 +8,7 @@ import { loadOtherEngine } from '../module/loading';
 import { meta } from '../module/meta';
 import { language } from '../common/language';
 import { Parameters } from './api/parameters';
+import { asWorksheet } from './results/worksheet';
 import { currentScale } from '../screen/scale';
 
 const PAPER_WIDTH = 700; // fits between the margins of A4 and Letter
@@ -30,13 +31,16 @@ function render(engine: Engine, width: number, dark: boolean): HTMLCanvasElement
   return canvas;
 }
 
+const renderForPaper = (engine: Engine): HTMLElement =>
+  asWorksheet(engine, render(engine, PAPER_WIDTH, false), PIXEL_RATIO);
+
 function isUntouchedFigure(engine: Engine): boolean {
   const { isSpecified, view, touched } = JSON.parse(engine.page()) as Page;
   return isSpecified && view === 'simulation' && !touched;
 }
 
 /** Renders a sim for paper in a session of its own, which leaves the reader's run alone. */
-function renderAside(engine: Engine, sim: string, parameters: Parameters): HTMLCanvasElement {
+function renderAside(engine: Engine, sim: string, parameters: Parameters): HTMLElement {
   engine.visit(parameters.seed);
   parameters.openIn(engine);
   if (isUntouchedFigure(engine)) {
@@ -45,13 +49,13 @@ function renderAside(engine: Engine, sim: string, parameters: Parameters): HTMLC
       engine.advance(SECONDS_PER_PRESS);
     }
   }
-  const picture = render(engine, PAPER_WIDTH, false);
+  const picture = renderForPaper(engine);
   engine.comeBack();
   return picture;
 }
 
-function renderOwnSim(engine: Engine): HTMLCanvasElement {
-  if (!isUntouchedFigure(engine)) return render(engine, PAPER_WIDTH, false);
+function renderOwnSim(engine: Engine): HTMLElement {
+  if (!isUntouchedFigure(engine)) return renderForPaper(engine);
   const { query } = JSON.parse(engine.link('settings')) as { query: string };
   return renderAside(engine, meta('microsim'), new Parameters(query));
 }

@@ -4,12 +4,10 @@ import { progressOf, readOutlines } from './progress-of';
 import { loadBookmark, saveBookmark } from '../common/bookmark';
 import { watchProgress } from '../common/played';
 import { requireElement } from '../common/element';
-import { requestResults } from '../common/results-request';
-import { hasUnsavedWork, UNSAVED_EVENT } from '../common/storage';
 import { restartOnErasure } from '../common/restart';
 import { repairedQuery } from '../common/url';
 import { isInForeignFrame } from '../page/results/report';
-import { carryUnsavedWork } from './carry-work';
+import { carryUnsavedWork } from '../common/carry-work';
 import { say } from './say';
 
 restartOnErasure();
@@ -34,14 +32,6 @@ addEventListener('pagehide', () => {
   if (simLocation) saveBookmark(bookmarkKey, repairedQuery(simLocation));
 });
 
-// Work that isn't saved wouldn't reach the results page, so the sim's own dialog shows it.
-requireElement('.actions .primary').addEventListener('click', (event) => {
-  const sim = frame.contentDocument;
-  if (!sim || !hasUnsavedWork() || !requestResults(sim)) return;
-  event.preventDefault();
-  requireElement('.sim').scrollIntoView({ block: 'nearest' });
-});
-
 const storyLink = document.querySelector<HTMLAnchorElement>('a[target=sim][href*="?story=1"]');
 function show(): void {
   const { finished, solved } = progressOf(outline);
@@ -59,4 +49,3 @@ function show(): void {
 }
 show();
 watchProgress(show);
-addEventListener(UNSAVED_EVENT, show);

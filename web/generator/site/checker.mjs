@@ -4,9 +4,18 @@
 import { completeTable, LANGUAGES } from '../i18n/tables.mjs';
 import { homework, outlineOf, titleKey } from './homework.mjs';
 
-const PHRASE_KEYS = ['', '_total', '_share', '_sim', '_page', '_no_replay', '_shown', '_practice', '_code'].map(
-  (end) => `results${end}`,
-);
+const PHRASE_KEYS = [
+  '',
+  '_total',
+  '_share',
+  '_sim',
+  '_page',
+  '_assignment',
+  '_no_replay',
+  '_shown',
+  '_practice',
+  '_code',
+].map((end) => `results${end}`);
 
 /** @param {string} table */
 const inEveryLanguage = (table) => Object.keys(LANGUAGES).map((tag) => completeTable(table, tag));

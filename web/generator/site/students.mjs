@@ -2,13 +2,15 @@
 // page. None of them has the answers, or the description, scenarios and misconceptions, which would give them away.
 
 import { handInPhrases, lessonOutline } from './checker.mjs';
-import { homework, lessonMinutes, outlinesScript, questionElement, RESULTS_URL } from './homework.mjs';
+import { homework, lessonMinutes, outlinesScript, puzzlesOf, questionElement, RESULTS_URL } from './homework.mjs';
 import { neighborLinks, keepFormulasTogether } from './lesson.mjs';
 import { html, inline, numbered } from '../common/markdown.mjs';
+import { joinSentences } from '../i18n/locale.mjs';
 import { localizedPath } from '../i18n/page-language.mjs';
 import { simsInOrder } from './path.mjs';
 import { publicUrl } from '../common/public-url.mjs';
 import { escapeHtml, jsonScript } from '../common/template.mjs';
+import { storyMarkdown } from './storyboard.mjs';
 import { annotator } from './words.mjs';
 
 /**
@@ -60,7 +62,9 @@ export function studentsHtml(sim, about, locale) {
 export function sheetHtml(sim, about, locale) {
   const site = publicUrl();
   const url = `${site}sims/${sim.id}/${localizedPath('students.html', locale.tag)}`;
-  const tasks = homework(sim, about, locale, (id, title) => `<a href="main.html?task=${id}">${title}</a>`);
+  const tasks = homework(sim, about, locale, (id, title) => puzzleOnPaper(sim, id, title, locale));
+  const storyLink = `<p class="actions"><a href="main.html?story=1">${locale.html('students.open_story')}</a></p>`;
+  const textOf = ({ text, isStory }) => html(keepFormulasTogether(text)) + (isStory ? storyLink : '');
   return locale.fill('sheet.html', {
     title: sim.title,
     sentence: about.sentence,
@@ -71,8 +75,19 @@ export function sheetHtml(sim, about, locale) {
     ),
     intro: locale.html('sheet.intro', { minutes: lessonMinutes(sim, about) }, { results: RESULTS_URL }),
     words: locale.scriptStrings('sheet'),
-    tasks: tasks.map((each, i) => task(sim, each, i, html(keepFormulasTogether(each.text)), locale)).join('\n'),
+    tasks: tasks.map((each, i) => task(sim, each, i, textOf(each), locale)).join('\n'),
   });
+}
+
+/**
+ * A puzzle with its rules, and a line for the student's solution. A quick build doesn't know the rules.
+ * @type {(sim: Sim, id: string, title: string, locale: Locale) => string}
+ */
+function puzzleOnPaper(sim, id, title, locale) {
+  const { setup, task: goal } = puzzlesOf(sim).find((puzzle) => puzzle.id === id);
+  const rules = joinSentences([setup, goal].map((sentence) => sentence && storyMarkdown(sentence)));
+  const line = `<span class="blank">${locale.html('sheet.solution')}</span>`;
+  return `<a href="main.html?task=${id}">${title}</a><br>${rules} ${line}`;
 }
 
 /** Renders lab.html for a sim that has a lab. @type {(sim: Sim, locale: Locale) => string} */

@@ -1,18 +1,19 @@
-// A sim's own results. Browsers give a frame on another site separate storage, which the results page can't see, so the
-// work has to be handed in from here.
+// A sim's own results. On an assignment's page, they lead to that assignment's. Otherwise the work is handed in from here,
+// because browsers give a frame on another site separate storage, which the results page can't see.
 
+import { fragmentFor, readAssignments } from '../../common/assignments';
 import { element, newTabLink } from '../../common/element';
 import { LIVE } from '../../common/live';
 import { localizedPage } from '../../common/language';
+import { watchProgress } from '../../common/played';
 import { puzzlesOf, storyOf } from '../../common/read-engine';
-import { readHomework } from '../../common/replays';
 import { hasUnsavedWork } from '../../common/storage';
 import type { TaskState } from '../../module/engine';
 import { type Outline, progressOf } from '../../site/progress-of';
 import type { HelpContent } from '../help/content';
 import { createEraser } from './eraser';
 import { keepAnswer, keepName } from './fields';
-import { answerList, footnote, isInForeignFrame, resultOf, say, solutionLink, summary, tooLong } from './report';
+import { answerList, fieldWords, footnote, isInForeignFrame, resultOf, say, solutionLink, summary } from './report';
 
 /** The id of the dialog's own answer box. The student page's boxes have numbers. */
 const WRITTEN = 'written';
@@ -30,12 +31,31 @@ function scoredTasks({ engine, parameters }: HelpContent): TaskState[] {
   return story && parameters.isScored ? [...story.steps, ...story.puzzles] : [];
 }
 
-/** Whether the sim is on an author's page with questions, which may assign other sims too. */
-const isOnHomeworkPage = (): boolean => !!frameElement?.ownerDocument.querySelector('micro-question:not([sim])');
-
 /** The dialog's title and content. */
 export async function resultsContent(content: HelpContent): Promise<[string, HTMLElement]> {
-  const { copyAsText } = await import('./hand-in');
+  const assignment = frameElement ? parent.microsimAssignment?.() : undefined;
+  const body = assignment ? assignmentParts(assignment) : await ownParts(content);
+  return [say('results'), element('div', { className: 'report' }, ...body, createEraser())];
+}
+
+function assignmentParts({ title, handIn }: { title: string; handIn: () => void }): HTMLElement[] {
+  const button = element('button', { type: 'button', className: 'primary', onclick: handIn }, say('results_open'));
+  return [element('p', {}, say('results_part_of', { title })), element('p', { className: 'copy' }, button)];
+}
+
+/** A student may have followed an assignment's link to this sim. */
+function assignmentLinks(sim: string): HTMLElement[] {
+  if (isInForeignFrame()) return [];
+  return readAssignments()
+    .filter(({ tasks }) => tasks.some((task) => (task.kind === 'task' || task.kind === 'story') && task.sim === sim))
+    .map(({ id, title }) => {
+      const url = localizedPage('../shared/results.html') + fragmentFor(id);
+      return element('p', {}, newTabLink(url, say('results_hand_in', { title })));
+    });
+}
+
+async function ownParts(content: HelpContent): Promise<(HTMLElement | string)[]> {
+  const { copyAsText, writeHandIn } = await import('./hand-in');
   await content.sim.ready.catch(() => {}); // it also rejects in a browser that can only run the text view
   const outline = outlineOf(content);
   const read = () => resultOf(outline, location.href.split(/[?#]/)[0]!, progressOf(outline, scoredTasks(content)));
@@ -51,34 +71,27 @@ export async function resultsContent(content: HelpContent): Promise<[string, HTM
 
   const name = element('input', { autocomplete: 'name' });
   const written = element('textarea', { rows: 3, placeholder: say('results_written_hint') });
-  keepName(name, tooLong);
-  keepAnswer(written, { owner: outline.id, id: WRITTEN, question: () => say('results_written') }, tooLong);
-  const needsBox = !!written.value || !frameElement?.ownerDocument.querySelector('micro-question');
-  const readPages = () => (isOnHomeworkPage() ? readHomework() : []);
-  const pageAnswers = result.answers.filter(({ id }) => id !== WRITTEN);
-  const boxLabel = say(pageAnswers.length ? 'results_other' : 'results_written');
+  const { warning } = keepName(name, fieldWords());
+  keepAnswer(written, { owner: outline.id, id: WRITTEN, question: () => say('results_written') }, fieldWords());
+  const lessonAnswers = element('div');
+  const showAnswers = () =>
+    lessonAnswers.replaceChildren(answerList(read().answers.filter(({ id }) => id !== WRITTEN)));
+  showAnswers();
+  watchProgress(showAnswers);
+  const boxLabel = say(lessonAnswers.textContent ? 'results_other' : 'results_written');
 
   const [text, status] = [element('pre', { hidden: true }), element('span', { ...LIVE })];
-  const warning = element('p', { className: 'unsaved', role: 'alert' });
-  const oninput = () => {
-    status.textContent = ''; // the copy is out of date
-    warning.textContent = hasUnsavedWork() ? say('results_unsaved') : '';
-  };
-  oninput();
-  const onclick = () => copyAsText([read()], readPages(), text, status);
-  const wholeHomework = newTabLink(localizedPage('../shared/results.html'), say('results_whole'));
+  const onclick = () => copyAsText((name, date, time) => writeHandIn([read()], name, date, [], time), text, status);
   const mayBeErased = isInForeignFrame() && !hasUnsavedWork();
-  const body = element(
-    'div',
-    { className: 'report', oninput },
+  return [
     warning,
-    isOnHomeworkPage() && !hasUnsavedWork() ? element('p', {}, wholeHomework) : '',
+    ...assignmentLinks(outline.id),
     element('p', {}, element('b', {}, summary(result))),
     element('ul', {}, ...puzzles),
-    element('p', { className: 'quiet' }, footnote([result])),
-    answerList([...readPages().flatMap(({ answers }) => answers), ...pageAnswers]),
+    element('p', { className: 'quiet' }, footnote(result.solved)),
+    lessonAnswers,
     element('label', {}, say('results_name'), name),
-    needsBox ? element('label', {}, boxLabel, written) : '',
+    element('label', {}, boxLabel, written),
     element('p', { className: 'quiet' }, say('results_finish'), ' ', mayBeErased ? say('results_embedded') : ''),
     element(
       'p',
@@ -87,7 +100,5 @@ export async function resultsContent(content: HelpContent): Promise<[string, HTM
       status,
     ),
     text,
-    createEraser(),
-  );
-  return [say('results'), body];
+  ];
 }

@@ -2,9 +2,10 @@
 
 import { attempt } from '../../common/attempt.mjs';
 import { element, newTabLink } from '../../common/element';
-import type { Homework } from '../../common/replays';
 import { createTranslator, language, locale } from '../../common/words';
 import { type Outline, progressOf } from '../../site/progress-of';
+import type { Homework, TaskResult } from './code';
+import type { FieldWords } from './fields';
 import { latestPrograms } from './programs';
 import english from './results.texts.json';
 
@@ -22,7 +23,7 @@ export function replayUrl(pageUrl: string, query: string): string {
   return `${pageUrl}#play=1&${query}&play=1${lang}`;
 }
 
-const programsAsAnswers = (replays: string[]) =>
+export const programsAsAnswers = (replays: string[]) =>
   latestPrograms(replays).map(({ challenge, text }) => ({
     id: `program-${challenge}`,
     question: say('results_program', { challenge }),
@@ -54,7 +55,10 @@ export function resultOf(outline: Outline, pageUrl: string, progress = progressO
 
 export const today = (): string => new Date().toLocaleDateString(locale(), { dateStyle: 'long' });
 
-export const tooLong = (most: number): string => say('results_too_long', { most: most.toLocaleString(locale()) });
+export const fieldWords = (): FieldWords => ({
+  tooLong: (most) => say('results_too_long', { most: most.toLocaleString(locale()) }),
+  unsaved: say('results_unsaved'),
+});
 
 export const total = (results: Result[]): string =>
   say('results_total', {
@@ -64,8 +68,17 @@ export const total = (results: Result[]): string =>
 
 export const summary = ({ title, steps, puzzles }: Result): string => say('results_sim', { title, steps, puzzles });
 
-export const footnote = (results: Result[]): string =>
-  results.some(({ solved }) => solved.some(({ wasShown }) => wasShown)) ? `* ${say('results_shown')}` : '';
+export const footnote = (solutions: { wasShown: boolean }[]): string =>
+  solutions.some(({ wasShown }) => wasShown) ? `* ${say('results_shown')}` : '';
+
+/** A puzzle or a story, with whatever is missing from it. */
+export function taskLabel(task: Exclude<TaskResult, { kind: 'question' }>): string {
+  if (task.kind === 'steps')
+    return say('results_steps', { title: task.title, finished: task.finished, count: task.count });
+  if (!task.isSolved) return say('results_unsolved', { title: task.title });
+  const title = task.wasShown ? `${task.title}*` : task.title;
+  return task.replay ? title : say('results_no_replay', { title });
+}
 
 /** The link opens a new tab, so that a frame keeps its place and its score. */
 export const solutionLink = ({ title, url }: Solution): HTMLElement =>

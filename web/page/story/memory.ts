@@ -14,7 +14,6 @@ import { storyOf } from '../../common/read-engine';
 import { twinSuffix } from '../../common/twins';
 import { hostQuery } from '../../common/url';
 import type { Engine, StoryState } from '../../module/engine';
-import { embedded } from '../../common/host-page';
 import { restoreProgress } from '../guide/progress';
 import { keepAttemptAtGoal } from './attempt';
 
@@ -61,7 +60,7 @@ export class StoryMemory {
     if (!isScored) keepAttemptAtGoal(`${key}&attempt`, engine);
     addEventListener('pagehide', () => saveBookmark(key, engine.progress()));
     // The engine can't forget an achievement, so a page that shows a cleared one starts over.
-    if (!isScored && !embedded)
+    if (!isScored)
       watchProgress(() => {
         if (clearedStamp() !== stamp && tasksOf(this.previous).some(({ done, solved }) => done || solved))
           location.reload();

@@ -1,23 +1,27 @@
 // The teacher's side of the results page, which checks pasted hand-ins:
 //
-//   mail.ts ──► pair.ts ─┬─► codes.ts ─────────────────────────┬─► compare.ts ──► repeats.ts ──► judge.ts ──► view.ts
+//   mail.ts ──► pair.ts ─┬─► codes.ts ─────────────────────────┬─► compare.ts ──► repeats.ts ──► judge.ts ──► gradebook.ts
 //                        └─► cut.ts ──► parse.ts ──► audit.ts ─┘
 //
 // read.ts runs the steps up to repeats.ts. judge.ts runs in a worker, once for each replay that distinct.ts tells apart.
+// table.ts shows the gradebook, view.ts one hand-in of it, and download.ts writes it as CSV.
 
 import type PostalMime from 'postal-mime';
 import { element, requireElement } from '../../common/element';
 import { meta } from '../../module/meta';
 import { say } from '../say';
-import type { Lesson, Replay } from './compare';
+import type { Lesson, Puzzle, Replay } from './compare';
 import { groupByReplay } from './distinct';
+import { gradebooksOf, needsLook } from './gradebook';
 import { LIMITS, LimitError } from './limits';
-import { type Outcome, statusOf } from './outcome';
+import { statusOf } from './outcome';
+import { holdLargePastes } from './paste';
 import type { Phrases } from './phrases';
 import { readHandIns } from './read';
 import { hasProgram, Replayer } from './replayer';
 import type { HandIn } from './row';
-import { formatted, handInView } from './view';
+import { GradebookView } from './table';
+import { formatted } from './view';
 
 const MAX_WORKERS = 4;
 
@@ -31,7 +35,7 @@ const replayers = Array.from(
   () => new Replayer(lessons),
 );
 
-/** Unlike a replay, reading can't be stopped, so a second press has to wait for it. */
+/** Unlike a replay, reading and listing can't be stopped, so a second press has to wait for them. */
 let isReading = false;
 
 let parser: Promise<typeof PostalMime> | undefined;
@@ -47,6 +51,7 @@ function loadParser(): Promise<typeof PostalMime> {
 
 export function startChecker(): void {
   const box = requireElement<HTMLTextAreaElement>('#hand-ins');
+  const pastedText = holdLargePastes(box);
   requireElement('#check-limit').textContent = say('check.script.limit', { most: formatted(LIMITS.characters) });
   requireElement('#check button').addEventListener('click', async () => {
     if (isReading) return;
@@ -55,7 +60,7 @@ export function startChecker(): void {
     list.replaceChildren();
     status.textContent = say('check.script.waiting');
     list.ariaBusy = 'true';
-    status.textContent = await check(box.value);
+    status.textContent = await check(pastedText());
     list.ariaBusy = 'false';
   });
 }
@@ -74,15 +79,26 @@ async function check(text: string): Promise<string> {
   }
   if (!handIns.length) return say('check.script.none');
 
-  const jobs: Job[] = [];
-  const articles = handIns.map((handIn) => handInView(handIn, (replay, report) => jobs.push({ replay, report })));
+  const jobs = handIns.flatMap((handIn) =>
+    puzzlesOf(handIn).flatMap((puzzle): Job | [] => (puzzle.replay ? { replay: puzzle.replay, puzzle, handIn } : [])),
+  );
   progress.max = jobs.length;
   progress.value = 0;
-  // Each change to the page costs time in proportion to the list's length, so the list waits for the quick replays.
+  // Each change to a table costs time in proportion to its length, so the tables wait for the quick replays.
   await replayAll(jobs.filter(({ replay }) => !hasProgram(replay)));
-  list.append(...articles);
-  await replayAll(jobs.filter(({ replay }) => hasProgram(replay)));
-  return sumUp(handIns);
+  isReading = true;
+  const views = (await gradebooksOf(handIns)).map((gradebook) => new GradebookView(gradebook));
+  for (const view of views) await view.appendTo(list);
+  isReading = false;
+  const update = (handIn: HandIn) => {
+    for (const view of views) view.update(handIn);
+  };
+  await replayAll(
+    jobs.filter(({ replay }) => hasProgram(replay)),
+    update,
+  );
+  for (const view of views) view.finish();
+  return sumUp(handIns, views.flatMap(({ gradebook }) => gradebook.rows).filter(needsLook).length);
 }
 
 function refusal({ limit }: LimitError, text: string): string {
@@ -91,32 +107,35 @@ function refusal({ limit }: LimitError, text: string): string {
   return say(limit === 'handIns' ? 'check.script.too_many_hand_ins' : 'check.script.too_many', { most });
 }
 
-const statusesOf = ({ works, source }: HandIn) =>
-  works.flatMap(({ puzzles }) => puzzles).map(({ outcome }) => statusOf(outcome!, source));
+function puzzlesOf({ sheets }: HandIn): Puzzle[] {
+  const entries = sheets.flatMap((sheet) => sheet.entries);
+  return [...new Set(entries.flatMap((entry) => (entry.kind === 'puzzle' ? entry.work : [])))];
+}
 
-function sumUp(handIns: HandIn[]): string {
+const statusesOf = (handIn: HandIn) => puzzlesOf(handIn).map(({ outcome }) => statusOf(outcome!, handIn.source));
+
+function sumUp(handIns: HandIn[], flagged: number): string {
   const counts = { count: handIns.length, solved: 0, unsolved: 0, damaged: 0, unchecked: 0 };
   for (const each of handIns.flatMap(statusesOf)) if (each !== 'by_hand') counts[each]++;
   const done = say('check.script.done', counts);
-  const flagged = handIns.filter((handIn) => handIn.problem || statusesOf(handIn).includes('by_hand'));
-  const withOthers = handIns.filter(({ others }) => others.some(({ place }) => place !== 'links'));
-  const sentences = [done];
-  if (flagged.length) sentences.push(say('check.script.flagged', { count: flagged.length }));
-  if (withOthers.length) sentences.push(say('check.script.with_other', { count: withOthers.length }));
-  return sentences.join(' ');
+  return flagged ? `${done} ${say('check.script.flagged', { count: flagged })}` : done;
 }
 
 interface Job {
   replay: Replay;
-  report: (outcome: Outcome) => void;
+  puzzle: Puzzle;
+  handIn: HandIn;
 }
 
-async function replayAll(jobs: Job[]): Promise<void> {
+async function replayAll(jobs: Job[], onOutcome?: (handIn: HandIn) => void): Promise<void> {
   const queue = groupByReplay(jobs);
   const workThroughQueue = async (replayer: Replayer) => {
     for (let next = queue.shift(); next; next = queue.shift()) {
       const outcome = await replayer.check(next.replay);
-      for (const { report } of next.jobs) report(outcome);
+      for (const { puzzle, handIn } of next.jobs) {
+        puzzle.outcome = outcome;
+        onOutcome?.(handIn);
+      }
       progress.value += next.jobs.length;
     }
     replayer.stop();

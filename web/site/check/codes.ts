@@ -1,8 +1,9 @@
 // Finds and unpacks the codes that web/page/results/code.ts writes.
 
 import { base32nopad } from '@scure/base';
-import { type Contents, END, START, VERSION } from '../../page/results/code';
+import { type Contents, END, START, type TaskResult, VERSION } from '../../page/results/code';
 import { LIMITS } from './limits';
+import { pause } from './pause';
 import { Sifted } from './sift';
 
 export type CodeProblem = 'damaged_code' | 'newer_code' | 'large_code';
@@ -26,10 +27,12 @@ const QUOTED_PRINTABLE_SPACE = /=(?:0[9AD]|20|C2=A0)/g;
 /** `budget` has the bytes that all codes together may still unpack to. */
 export async function findCodes(text: string, budget: { bytes: number }): Promise<Code[]> {
   const spaced = text.replace(QUOTED_PRINTABLE_SPACE, (space) => ' '.repeat(space.length));
+  await pause();
   const sifted = new Sifted(spaced, /[A-Z\d]+/g);
   const groups: Code[][] = [];
   let position = 0;
   for (const { 0: match, 1: version, 2: data, index } of sifted.kept.matchAll(WHOLE_CODE)) {
+    await pause();
     const contents = await unpack(version!, data!, budget);
     // These may be the two ends of different codes, with a hand-in between them.
     if (contents === 'damaged_code') continue;
@@ -84,7 +87,7 @@ async function unpack(version: string, data: string, budget: { bytes: number }):
       json += decoder.decode(chunk.value, { stream: true });
     }
     const contents = JSON.parse(json);
-    return hasShape({ time: 0, pages: [], ...contents }, SHAPE) ? contents : 'damaged_code';
+    return isContents(contents) ? contents : 'damaged_code';
   } catch {
     return 'damaged_code'; // the stream fails if the checksum is wrong
   }
@@ -101,7 +104,7 @@ function inChunks(bytes: Uint8Array): ReadableStream<BufferSource> {
   });
 }
 
-const SHAPE: Required<Contents> = {
+const SHAPE: Required<Omit<Contents, 'assignment'>> = {
   name: '',
   date: '',
   time: 0,
@@ -118,7 +121,22 @@ const SHAPE: Required<Contents> = {
   passages: [''],
 };
 
+const TASK = { id: '', title: '', isOptional: false };
+const TASK_SHAPES: TaskResult[] = [
+  { ...TASK, kind: 'puzzle', isSolved: false, replay: '', wasShown: false },
+  { ...TASK, kind: 'steps', finished: 0, count: 0 },
+  { ...TASK, kind: 'question', answer: '' },
+];
+
 /** Anyone can compute a checksum, so it doesn't show that our page wrote the contents. */
+function isContents(contents: Contents): boolean {
+  if (!hasShape({ time: 0, pages: [], ...contents }, SHAPE)) return false;
+  const { assignment } = contents;
+  if (assignment === undefined) return true;
+  const isTask = (task: TaskResult) => TASK_SHAPES.some((shape) => shape.kind === task.kind && hasShape(task, shape));
+  return hasShape(assignment, { id: '', title: '', tasks: [TASK] }) && assignment.tasks.every(isTask);
+}
+
 function hasShape(value: unknown, shape: unknown): boolean {
   if (Array.isArray(shape)) return Array.isArray(value) && value.every((item) => hasShape(item, shape[0]));
   if (typeof shape !== 'object') return typeof value === typeof shape;

@@ -27,6 +27,8 @@ export interface Replay {
 
 /** A puzzle with a replay has no outcome until that has been played. */
 export interface Puzzle {
+  /** "sim/puzzle", if both are known. */
+  id?: string;
   title: string;
   wasShown: boolean;
   replay?: Replay;
@@ -83,7 +85,14 @@ export function compareWithLesson(section: Section, lessons: Lesson[]): Work {
   const listed = claims.map((claim) => puzzleOf(claim, lesson, lessons));
   const unlisted = lesson.puzzles
     .filter((puzzle) => !listed.some((each) => each.title === puzzle.title))
-    .map((puzzle): Puzzle => ({ title: puzzle.title, wasShown: false, outcome: 'not_listed' }));
+    .map(
+      (puzzle): Puzzle => ({
+        id: `${lesson.id}/${puzzle.id}`,
+        title: puzzle.title,
+        wasShown: false,
+        outcome: 'not_listed',
+      }),
+    );
   return {
     ...common,
     title: lesson.title,
@@ -103,12 +112,19 @@ export function looseReplays(text: string, lessons: Lesson[]): Work[] {
   });
 }
 
-function puzzleOf({ id: claimedId, title, wasShown, link }: Claim, lesson: Lesson, lessons: Lesson[]): Puzzle {
+/** A solved puzzle, as a code lists it. */
+export function claimIn(sim: string, solved: Omit<Claim, 'link'> & { replay: string }): Claim {
+  const { replay, ...claim } = solved;
+  const link = { folder: sim, task: new URLSearchParams(replay).get('task') ?? '', query: replay, isCutShort: false };
+  return { ...claim, link: replay ? link : undefined };
+}
+
+export function puzzleOf({ id: claimedId, title, wasShown, link }: Claim, lesson: Lesson, lessons: Lesson[]): Puzzle {
   const linked = lesson.puzzles.find(({ id }) => id === link?.task);
   const claimed = claimedId
     ? lesson.puzzles.find(({ id }) => id === claimedId)
     : (findByTitle(lesson.puzzles, title) ?? linked);
-  const puzzle = { title: claimed?.title ?? title, wasShown };
+  const puzzle = { ...(claimed && { id: `${lesson.id}/${claimed.id}` }), title: claimed?.title ?? title, wasShown };
   if (claimedId && !claimed) return { ...puzzle, outcome: 'no_puzzle' };
   if (!link) return { ...puzzle, outcome: 'no_replay' };
   const isOtherSim = link.folder !== lesson.id && lessons.some(({ id }) => id === link.folder);

@@ -3,6 +3,7 @@
 
 import { type Email, type MailContext, readBody, readEmail } from './email';
 import { LimitError } from './limits';
+import { pause } from './pause';
 
 export type MailProblem = 'unreadable_mail' | 'large_mail';
 
@@ -36,6 +37,7 @@ const UP_TO_LAST_TAG = /^[\s\S]*(?:<(?:=\n|=00)*\/[\w=\n]+>|<br>).*(?:(?<==)\n.*
 
 export async function readMessages(pasted: string, context: MailContext): Promise<Message[]> {
   const text = pasted.replace(/\r\n?|[\u2028\u2029]/g, '\n');
+  await pause();
   const starts = findEmails(text);
   const messages = [await readPlain(text.slice(0, starts[0]), context)];
   for (const [i, start] of starts.entries()) {
@@ -136,10 +138,12 @@ const escapePlainLines = (text: string): string =>
 
 /** Text outside any email may still be the body of one. */
 async function readPlain(pasted: string, context: MailContext): Promise<Message> {
+  await pause();
   const withoutBase64 = await replaceEach(pasted, BARE_BASE64, async (block) => {
     const decoded = await readBody(block, 'base64', context);
     return context.hasWork(decoded) ? `${decoded.replace(/\r\n?/g, '\n')}\n` : block;
   });
+  await pause();
   const text = await replaceEach(withoutBase64, ASCII, async (ascii) => {
     if (!SIGN_OF_QUOTED_PRINTABLE.test(ascii)) return ascii;
     const lines = linesOf(ascii);
@@ -148,6 +152,7 @@ async function readPlain(pasted: string, context: MailContext): Promise<Message>
     const decoded = await readBody(`${escapePlainLines(lines.slice(first).join('\n'))}=`, 'quoted-printable', context);
     return decoded ? [...lines.slice(0, first), decoded].join('\n') : ascii;
   });
+  await pause();
   return { envelope: '', text: tidy(text), unread: [] };
 }
 

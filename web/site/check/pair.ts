@@ -5,6 +5,7 @@ import { type Code, findCodes } from './codes';
 import { cutText, hasResults } from './cut';
 import { findOwnText } from './own-text';
 import { readFrame } from './parse';
+import { pause } from './pause';
 import type { Patterns } from './phrases';
 import { lettersOf } from './sift';
 
@@ -27,6 +28,7 @@ export async function pairUp(text: string, patterns: Patterns, budget: { bytes: 
   let position = 0;
   let previous: Code | undefined;
   for (const code of await findCodes(text, budget)) {
+    await pause();
     const before = text.slice(position, code.start);
     const isSameCode = code.lacks === 'start' && previous?.lacks === 'end';
     const rest = isSameCode ? withoutCodes(before, patterns) : [];
@@ -76,10 +78,12 @@ function isEditOf(text: string, contents: Contents, announcesCode: boolean, patt
   if (isOtherName && !announcesCode) return false;
 
   // Two students may well make the same moves, but they don't write the same sentences.
-  const answers = [...(contents.pages ?? []), ...contents.sims].flatMap((each) =>
-    each.answers.map(({ answer }) => lettersOf(answer)),
-  );
-  const phrases = answers.flatMap((answer) => answer.match(/.{12}/gu) ?? []);
+  const tasks = contents.assignment?.tasks ?? [];
+  const answers = [
+    ...[...(contents.pages ?? []), ...contents.sims].flatMap((each) => each.answers),
+    ...tasks.filter((task) => task.kind === 'question'),
+  ];
+  const phrases = answers.flatMap(({ answer }) => lettersOf(answer).match(/.{12}/gu) ?? []);
   if (phrases.filter((phrase) => letters.includes(phrase)).length > phrases.length / 2) return true;
 
   const isOlderRelease = hasFooter && !announcesCode;

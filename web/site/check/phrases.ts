@@ -6,7 +6,8 @@ import { lettersOf } from './sift';
 /** One language's sentences, as the generator embeds them in the results page. */
 export type Phrases = Pick<
   typeof english,
-  'results' | `results_${'total' | 'share' | 'sim' | 'page' | 'no_replay' | 'shown' | 'practice' | 'code'}`
+  | 'results'
+  | `results_${'total' | 'share' | 'sim' | 'page' | 'assignment' | 'no_replay' | 'shown' | 'practice' | 'code'}`
 >;
 
 export type Patterns = ReturnType<typeof patternsFor>;
@@ -88,6 +89,10 @@ export function patternsFor(languages: Phrases[]) {
     /** Captures a sim's title and its number of solved puzzles, in one pair of groups per language, or else a page's title. */
     summary: new RegExp(`^${either([...summaries, ...pageHeadings])}`, 'gm'),
     counts: countsPattern(languages, patternOf),
+    /** Captures an assignment's title, in one group per language. */
+    assignment: new RegExp(
+      `^\\s*${either(languages.map((each) => patternOf(each.results_assignment, { title: '(\\S.{0,80})' })))}`,
+    ),
     noReplay: new RegExp(anyLanguage('results_no_replay')),
     footnote: new RegExp(`[*•]?${GAP}${anyLanguage('results_shown')}`),
     footer: new RegExp(anyLanguage('results_practice'), 'g'),

@@ -3,16 +3,18 @@
 
 import { type Contents, START } from '../../page/results/code';
 import { audit } from './audit';
-import { compareWithLesson, type Lesson, looseReplays, numberOf, pageWork, type Work } from './compare';
+import { claimIn, compareWithLesson, type Lesson, looseReplays, numberOf, pageWork, type Work } from './compare';
 import { cutText } from './cut';
 import type { MailContext } from './email';
 import { LIMITS, LimitError } from './limits';
 import { type Message, readMessages } from './mail';
 import { type Item, type Pair, pairUp } from './pair';
 import { parseText, readFrame } from './parse';
+import { pause } from './pause';
 import { type Patterns, type Phrases, patternsFor } from './phrases';
 import { mergeRepeats, repeatsLinks } from './repeats';
 import { addOther, type HandIn, newHandIn } from './row';
+import { readSubmission, sheetsOf } from './sheets';
 import { lettersOf } from './sift';
 
 /** Throws a LimitError if the paste as a whole is too much. */
@@ -29,13 +31,13 @@ export async function readHandIns(
   const messages = await readMessages(pasted, { loadParser, hasWork });
   const paired: Item[][] = [];
   for (const { text } of messages) paired.push(await pairUp(text, patterns, budget));
-  const itemsByMessage = withBareHeadings(paired, patterns);
+  const itemsByMessage = await withBareHeadings(paired, patterns);
   if (itemsByMessage.flat().filter(isPair).length > LIMITS.handIns) throw new LimitError('handIns');
 
   const handIns: HandIn[] = [];
   let preface = '';
   for (const [i, message] of messages.entries()) {
-    const found = readItems(itemsByMessage[i]!, patterns, lessons);
+    const found = await readItems(itemsByMessage[i]!, patterns, lessons);
     if (message.ifEmpty) addEnvelope(found, message);
     handIns.push(...found);
     if (found.length) continue;
@@ -43,7 +45,7 @@ export async function readHandIns(
     else preface = message.text;
   }
   addOther(handIns[0], 'above', preface);
-  const rows = mergeRepeats(handIns);
+  const rows = await mergeRepeats(handIns);
   if (countEntries(rows) > LIMITS.entries) throw new LimitError('entries');
   return rows;
 }
@@ -56,13 +58,17 @@ const countEntries = (handIns: HandIn[]): number =>
     .reduce((sum, { puzzles, answers }) => sum + 1 + puzzles.length + answers.length, handIns.length);
 
 /** A heading by itself is a hand-in that was cut off, unless it repeats another's, as the subject of a mail may. */
-function withBareHeadings(itemsByMessage: Item[][], patterns: Patterns): Item[][] {
+async function withBareHeadings(itemsByMessage: Item[][], patterns: Patterns): Promise<Item[][]> {
   // In a heading without a name, the date comes first.
   const signaturesOf = ({ text, code }: Pair) =>
     [readFrame(text, patterns), ...(typeof code?.contents === 'object' ? [code.contents] : [])].map(({ name, date }) =>
       lettersOf(name || date),
     );
-  const known = new Set(itemsByMessage.flat().filter(isPair).flatMap(signaturesOf));
+  const known = new Set<string>();
+  for (const pair of itemsByMessage.flat().filter(isPair)) {
+    await pause();
+    for (const signature of signaturesOf(pair)) known.add(signature);
+  }
   const split = (text: string): Item[] => {
     const items: Item[] = [];
     let position = 0;
@@ -84,7 +90,7 @@ function addEnvelope(found: HandIn[], { envelope, text, unread, ifEmpty }: Messa
 }
 
 /** Text between two hand-ins may be either student's, so both get it. */
-function readItems(items: Item[], patterns: Patterns, lessons: Lesson[]): HandIn[] {
+async function readItems(items: Item[], patterns: Patterns, lessons: Lesson[]): Promise<HandIn[]> {
   const handIns: HandIn[] = [];
   let between = '';
   for (const item of items) {
@@ -92,6 +98,7 @@ function readItems(items: Item[], patterns: Patterns, lessons: Lesson[]): HandIn
       between += item;
       continue;
     }
+    await pause();
     const handIn = readPair(item, patterns, lessons);
     const previous = handIns.at(-1);
     const hasOnlyLinks = !item.code && !handIn.date && !patterns.letters.counts.test(lettersOf(item.text));
@@ -118,7 +125,10 @@ function readPair({ text: untrimmed, code, doubt }: Pair, patterns: Patterns, le
     const { name, date, time = 0 } = contents;
     const isRenamed = typedName !== '' && lettersOf(typedName) !== lettersOf(name);
     const names = isRenamed ? { name: typedName, formerName: name } : { name };
-    return newHandIn({ ...names, date, time, text, source: 'code', problem: doubt, works: worksIn(contents, lessons) });
+    const common = { ...names, date, time, text, source: 'code', problem: doubt } as const;
+    if (contents.assignment) return newHandIn({ ...common, ...readSubmission(contents.assignment, lessons) });
+    const works = worksIn(contents, lessons);
+    return newHandIn({ ...common, works, sheets: sheetsOf(works, contents.pages) });
   }
   if (!text) return newHandIn({ text: code!.text, problem: contents });
 
@@ -126,10 +136,16 @@ function readPair({ text: untrimmed, code, doubt }: Pair, patterns: Patterns, le
   const hasDamagedCode = contents === 'damaged_code';
   const common = { name: parsed.name, date: parsed.date, text, hasDamagedCode };
   const otherProblem = hasDamagedCode ? undefined : (contents ?? doubt);
-  const problem = audit(parsed, patterns, lessons);
-  if (problem) return newHandIn({ ...common, problem: otherProblem ?? problem, works: looseReplays(text, lessons) });
+  // An author's question can be any text, so only the code can tell an assignment's parts from each other.
+  const assignmentTitle = patterns.assignment.exec(parsed.body)?.slice(1).find(Boolean)?.trim();
+  const problem = assignmentTitle ? 'lost_code' : audit(parsed, patterns, lessons);
+  if (problem) {
+    const works = looseReplays(text, lessons);
+    const sheets = sheetsOf(works).map((sheet) => ({ ...sheet, title: assignmentTitle ?? '' }));
+    return newHandIn({ ...common, problem: otherProblem ?? problem, works, sheets });
+  }
   const works = parsed.sections.map((section) => compareWithLesson(section, lessons));
-  const handIn = newHandIn({ ...common, source: 'text', problem: otherProblem, works });
+  const handIn = newHandIn({ ...common, source: 'text', problem: otherProblem, works, sheets: sheetsOf(works) });
   addOther(handIn, 'above', parsed.preface);
   for (const note of parsed.linkNotes) addOther(handIn, 'links', note);
   return handIn;
@@ -152,15 +168,7 @@ function worksIn(contents: Contents, wholeLessons: Lesson[]): Work[] {
     .filter((lesson) => !wholeLessons.includes(lesson) && !sims.some(({ id }) => id === lesson.id))
     .map(({ id, title }) => ({ id, title, summary: '', puzzles: [], answers: [] }));
   const works = [...sims, ...notStarted].map(({ id: sim, title, summary, puzzles, answers }) => {
-    const claims = puzzles.map(({ id, title, wasShown, replay }) => {
-      const link = {
-        folder: sim,
-        task: new URLSearchParams(replay).get('task') ?? '',
-        query: replay,
-        isCutShort: false,
-      };
-      return { id, title, wasShown, link: replay ? link : undefined };
-    });
+    const claims = puzzles.map((puzzle) => claimIn(sim, puzzle));
     return compareWithLesson({ id: sim, title, summary, claimedCount: claims.length, claims, answers }, lessons);
   });
   return [...pages.map(pageWork), ...works];

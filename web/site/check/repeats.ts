@@ -1,5 +1,6 @@
 // Gives a hand-in one row however often it was pasted, as when a reply quotes it.
 
+import { pause } from './pause';
 import type { HandIn } from './row';
 import { lettersOf } from './sift';
 import { isSameAnswer } from './signs';
@@ -20,7 +21,9 @@ function describe(handIn: HandIn) {
 type Row = ReturnType<typeof describe>;
 
 const hasSameWork = (a: Row, b: Row): boolean =>
-  a.work === b.work && a.answers.every((answer, i) => isSameAnswer(answer, b.answers[i] ?? ''));
+  a.work === b.work &&
+  a.handIn.assignment === b.handIn.assignment &&
+  a.answers.every((answer, i) => isSameAnswer(answer, b.answers[i] ?? ''));
 
 function isCopy(a: Row, b: Row): boolean {
   // Students who leave out their names may hand in the same work.
@@ -58,16 +61,21 @@ function merge(row: Row, copy: Row): void {
 }
 
 function markNewest(namesakes: HandIn[]): void {
-  const times = namesakes.map(({ time }) => time);
-  if (times.length < 2 || times.includes(0)) return;
-  const newest = Math.max(...times);
-  for (const handIn of namesakes) handIn.age = handIn.time === newest ? 'newest' : 'older';
+  for (const assignment of new Set(namesakes.map((handIn) => handIn.assignment))) {
+    const versions = namesakes.filter((handIn) => handIn.assignment === assignment);
+    const times = versions.map(({ time }) => time);
+    if (times.length < 2 || times.includes(0)) continue;
+    const newest = Math.max(...times);
+    for (const handIn of versions) handIn.age = handIn.time === newest ? 'newest' : 'older';
+  }
 }
 
-export function mergeRepeats(handIns: HandIn[]): HandIn[] {
+export async function mergeRepeats(handIns: HandIn[]): Promise<HandIn[]> {
   const rows: Row[] = [];
   const byName = new Map<string, Row[]>();
-  for (const next of handIns.map(describe)) {
+  for (const handIn of handIns) {
+    await pause();
+    const next = describe(handIn);
     if (next.handIn.problem === 'unreadable_mail' || next.handIn.problem === 'large_mail') {
       rows.push(next);
       continue;
@@ -80,7 +88,9 @@ export function mergeRepeats(handIns: HandIn[]): HandIn[] {
       merge(original, next);
       continue;
     }
-    next.handIn.hasTwin = namesakes.some((row) => next.name || hasSameWork(row, next));
+    next.handIn.hasTwin = namesakes.some((row) =>
+      next.name ? row.handIn.assignment === handIn.assignment : hasSameWork(row, next),
+    );
     namesakes.push(next);
     byName.set(next.name, namesakes);
     rows.push(next);

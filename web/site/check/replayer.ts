@@ -34,7 +34,7 @@ export class Replayer {
     return new Promise((resolve, reject) => {
       const giveUpAfter = (ms: number, outcome: Outcome) => {
         clearTimeout(this.timer);
-        this.timer = setTimeout(() => resolve(outcome), ms);
+        this.timer = window.setTimeout(() => resolve(outcome), ms);
       };
       this.worker ??= new Worker(meta('microsim-worker'));
       this.worker.onerror = reject;

@@ -3,6 +3,7 @@
 import type { TextProblem } from './audit';
 import type { CodeProblem } from './codes';
 import type { Work } from './compare';
+import type { Sheet } from './sheets';
 import type { MailProblem } from './mail';
 import type { Source } from './outcome';
 import type { Pair } from './pair';
@@ -23,15 +24,19 @@ export interface HandIn {
   time: number;
   text: string;
   source: Source;
-  problem: CodeProblem | TextProblem | NonNullable<Pair['doubt']> | MailProblem | undefined;
+  problem: CodeProblem | TextProblem | NonNullable<Pair['doubt']> | MailProblem | 'lost_code' | undefined;
   hasDamagedCode: boolean;
   works: Work[];
+  /** The id of the one assignment that its code is for. It is empty if the hand-in has all of a student's work. */
+  assignment: string;
+  /** The same work, by assignment. */
+  sheets: Sheet[];
   others: OtherText[];
   /** The sender and subject of each email that it came in. */
   envelopes: string[];
   /** How often it was pasted. */
   copies: number;
-  /** How it compares with the others of the same name, if all of them have a time. */
+  /** How it compares with the others of the same name and assignment, if all of them have a time. */
   age?: 'newest' | 'older';
   /** Whether a hand-in above it has the same name, or has no name either and the same work. */
   hasTwin: boolean;
@@ -47,6 +52,8 @@ export const newHandIn = (fields: Partial<HandIn>): HandIn => ({
   problem: undefined,
   hasDamagedCode: false,
   works: [],
+  assignment: '',
+  sheets: [],
   others: [],
   envelopes: [],
   copies: 1,

@@ -1,12 +1,12 @@
-// Shows a checked hand-in. Everything that a student wrote goes into text nodes.
+// Shows one checked hand-in in full. Everything that a student wrote goes into text nodes.
 
 import { element, newTabLink } from '../../common/element';
 import { locale } from '../../common/language';
 import { answerList, replayUrl, say as sayResult } from '../../page/results/report';
 import { say } from '../say';
-import type { Puzzle, Replay, Work } from './compare';
+import type { Puzzle, Work } from './compare';
 import { LIMITS } from './limits';
-import { type Outcome, type Source, statusOf } from './outcome';
+import { type Source, statusOf } from './outcome';
 import type { HandIn, OtherText } from './row';
 
 const warning = (...content: (string | HTMLElement)[]) => element('p', { className: 'unsaved' }, ...content);
@@ -15,9 +15,12 @@ export const formatted = (count: number): string => count.toLocaleString(locale(
 
 const formattedLimits = () => Object.fromEntries(Object.entries(LIMITS).map(([name, most]) => [name, formatted(most)]));
 
+export const problemText = (problem: NonNullable<HandIn['problem']>): string =>
+  say(`check.script.${problem}`, formattedLimits());
+
 function problemView(problem: NonNullable<HandIn['problem']>): HTMLElement {
   const verdict = say(problem === 'damaged_code' ? 'check.script.damaged' : 'check.script.by_hand');
-  return warning(element('strong', {}, verdict), element('br', {}), say(`check.script.${problem}`, formattedLimits()));
+  return warning(element('strong', {}, verdict), element('br', {}), problemText(problem));
 }
 
 const foldedText = (label: string, text: string, open: boolean): HTMLElement =>
@@ -59,16 +62,13 @@ function twinView({ name, age, hasTwin }: HandIn): HTMLElement | string {
   return remark(say(name ? 'check.script.same_name' : 'check.script.same_work'));
 }
 
-/** Is asked to play a puzzle's replay, and to report the outcome once. */
-type Check = (replay: Replay, report: (outcome: Outcome) => void) => void;
-
-export function handInView(handIn: HandIn, check: Check): HTMLElement {
+export function handInView(handIn: HandIn): HTMLElement {
   const { name, formerName, text, problem, works, others, envelopes, copies } = handIn;
   return element(
     'article',
     {},
     element(
-      'h2',
+      'h3',
       {},
       element('bdi', { translate: false }, name || say('check.script.no_name')),
       ' ',
@@ -82,31 +82,31 @@ export function handInView(handIn: HandIn, check: Check): HTMLElement {
     text && foldedText(textLabel(handIn), text, !!problem),
     ...otherViews(others),
     works.length || problem ? '' : element('p', {}, say('check.script.no_work')),
-    ...works.map((work) => workView(work, handIn, check)),
+    ...works.map(withoutUnassigned(handIn)).map((work) => workView(work, handIn)),
   );
 }
 
+/** Leaves out what a lesson would have asked for, unless the hand-in shows that it was assigned. */
+const withoutUnassigned =
+  ({ sheets }: HandIn) =>
+  (work: Work): Work => {
+    const listed = sheets.flatMap(({ entries }) => entries.map((entry) => entry.work));
+    const puzzles = work.puzzles.filter((puzzle) => listed.includes(puzzle));
+    return { ...work, puzzles, answers: work.answers.filter((answer) => listed.includes(answer)) };
+  };
+
 /** A student's work in one sim, with the puzzles beside the answers. */
-function workView(work: Work, handIn: HandIn, check: Check): HTMLElement {
+function workView(work: Work, handIn: HandIn): HTMLElement {
   const { title, isPage, summary, lesson, puzzles, answers } = work;
   const tally = element('div', { className: 'tally' }, tallyOf(work, handIn.source));
-  const rows = puzzles.map((puzzle) => {
-    const row = puzzleRow(puzzle, handIn.source);
-    if (!puzzle.replay) return row;
-    check(puzzle.replay, (outcome) => {
-      puzzle.outcome = outcome;
-      row.replaceWith(puzzleRow(puzzle, handIn.source));
-      tally.replaceChildren(tallyOf(work, handIn.source));
-    });
-    return row;
-  });
+  const rows = puzzles.map((puzzle) => puzzleRow(puzzle, handIn.source));
   return element(
     'div',
     { className: 'work' },
     element(
       'div',
       {},
-      title && element('h3', {}, title),
+      title && element('h4', {}, title),
       title && !lesson && !isPage ? warning(say('check.script.missing_sim', { title })) : tally,
       element('ul', {}, ...rows),
       summary && element('small', {}, say('check.script.summary', { summary })),
@@ -117,10 +117,10 @@ function workView(work: Work, handIn: HandIn, check: Check): HTMLElement {
 
 /** Empty until every puzzle has its outcome. */
 function tallyOf({ lesson, puzzles, claimedCount }: Work, source: Source): HTMLElement | string {
-  if (!lesson?.puzzles.length || source === 'fragments' || puzzles.some(({ outcome }) => !outcome)) return '';
+  if (!lesson || !puzzles.length || source === 'fragments' || puzzles.some(({ outcome }) => !outcome)) return '';
   // A puzzle that is listed twice counts once.
   const solved = new Set(puzzles.filter(({ outcome }) => outcome === 'solved').map(({ title }) => title)).size;
-  const counts = { solved, puzzles: lesson.puzzles.length, claimed: claimedCount };
+  const counts = { solved, puzzles: puzzles.length, claimed: claimedCount };
   return claimedCount > solved ? warning(say('check.script.claims_more', counts)) : say('check.script.tally', counts);
 }
 
@@ -141,7 +141,7 @@ function puzzleRow({ title, wasShown, replay, outcome }: Puzzle, source: Source)
 }
 
 /** Only a code with no other text around it shows that there never was an answer. */
-function missingAnswer({ source, problem, others }: HandIn): string {
+export function missingAnswer({ source, problem, others }: HandIn): string {
   if (problem || others.length) return say('check.script.answer_elsewhere');
   return source === 'code' ? sayResult('results_unanswered') : say('check.script.no_answer_found');
 }

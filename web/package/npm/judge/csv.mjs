@@ -3,14 +3,11 @@
 import { printable } from './report.mjs';
 
 // Type checks run without a build too, so they mustn't resolve this path.
-const LIBRARY = new URL('../../../../build/judge/csv-stringify.mjs', import.meta.url);
-/** @type {typeof import('csv-stringify/sync')} */
-const { stringify } = await import(LIBRARY.href);
+const WRITER = new URL('../../../../build/judge/csv.mjs', import.meta.url);
+/** @type {typeof import('../../../common/csv.mjs')} */
+const { csvHeader, csvRow } = await import(WRITER.href);
 
 /** @typedef {import('./command.mjs').Result} Result */
-
-/** Excel spills a cell of over 32,767 characters into the next row. */
-const MAX_CELL_LENGTH = 32_000;
 
 /** @type {Record<string, (result: Result) => unknown>} */
 const COLUMNS = {
@@ -31,26 +28,14 @@ const COLUMNS = {
   seeds: ({ seeds }) => seeds,
 };
 
-/**
- * Students choose their file names and error messages, and a spreadsheet would run a cell that looks like a formula.
- * Where its separator is a semicolon, it ignores our quotes and starts a cell at every semicolon and line break. A quote
- * in that place would swallow the rows that follow.
- * @param {string} text
- */
-const withoutFormulas = (text) => text.replace(/(?<=^|[;\n])(?=[\s"]*[=+@＝＋＠－-])|(?<=[;\n])(?= *("|$))/g, "'");
-
 /** @type {(column: string, result: Result) => string} */
 function cellOf(column, result) {
-  const whole = String(COLUMNS[column](result) ?? '');
-  const text = column === 'trace' ? whole.split('\n').map(printable).join('\n') : printable(whole);
-  return withoutFormulas(text.length > MAX_CELL_LENGTH ? `…${text.slice(-MAX_CELL_LENGTH)}` : text);
+  const text = String(COLUMNS[column](result) ?? '');
+  return column === 'trace' ? text : printable(text);
 }
-
-const OPTIONS = { eof: false, quoted_match: ';' };
 
 /** @type {import('./report.mjs').Format} */
 export const CSV = {
-  // Without a byte order mark, Excel reads UTF-8 in the system's old encoding.
-  start: stringify([Object.keys(COLUMNS)], { ...OPTIONS, bom: true }),
-  row: (result) => stringify([Object.keys(COLUMNS).map((column) => cellOf(column, result))], OPTIONS),
+  start: csvHeader(Object.keys(COLUMNS)),
+  row: (result) => csvRow(Object.keys(COLUMNS).map((column) => cellOf(column, result))),
 };

@@ -1,42 +1,48 @@
 // Carries work that the browser won't store from one of our pages to the next, such as to the worksheet and back. The
 // window's name is the only thing that outlasts a page when all storage is blocked.
 
-import { attempt } from '../common/attempt.mjs';
+import { attempt } from './attempt.mjs';
+import { predatesErasure } from './browser-storage';
+import { hasUnsavedWork, holder, unsavedWork, WORK_EVENT } from './storage';
 
 const PREFIX = 'microsims-unsaved:';
 
+/** The pages that unpack the name again. */
+const OUR_PAGE = /\/(students|sheet|results)(\.[\w-]+)*$/;
+
 /** Call this before reading any work. */
 export function carryUnsavedWork(): void {
-  // A tab may go on to any site, which could read the name. A frame goes only where our links or its host send it.
-  const isFramed = parent !== window;
-  let isFollowingLink = false;
+  if (holder !== window) return; // the page around this one has the work
+  // A tab may go on to any site, which could read the name. A frame goes only where its links or its host send it.
+  let mayCarry = parent !== window;
   addEventListener('click', ({ target, defaultPrevented, ctrlKey, metaKey, shiftKey }) => {
     const link = (target as Element).closest('a');
-    const staysHere = defaultPrevented || ctrlKey || metaKey || shiftKey || link?.target || link?.hash;
-    isFollowingLink = link?.origin === location.origin && !staysHere;
+    const opensElsewhere = defaultPrevented || ctrlKey || metaKey || shiftKey || link?.target;
+    if (!link || opensElsewhere || link.pathname === location.pathname) mayCarry = parent !== window;
+    else mayCarry = link.origin === location.origin && (parent !== window || OUR_PAGE.test(link.pathname));
   });
   // Safari on iOS has no beforeunload, and by pagehide, another browser may have copied the name to the next page.
-  for (const type of ['beforeunload', 'pagehide'])
-    addEventListener(type, () => (isFramed || isFollowingLink) && pack());
+  for (const type of ['beforeunload', 'pagehide']) addEventListener(type, () => mayCarry && pack());
   addEventListener('pageshow', () => {
-    isFollowingLink = false;
+    mayCarry = parent !== window;
     unpack();
   });
   unpack();
 }
 
 function pack(): void {
-  if (!window.microsimUnsaved) return;
+  if (!hasUnsavedWork() || predatesErasure()) return;
   const name = readPacked()?.name ?? window.name;
-  window.name = PREFIX + JSON.stringify({ name, work: window.microsimUnsaved });
+  window.name = PREFIX + JSON.stringify({ name, work: unsavedWork() });
 }
 
 /** Also restores the name, which may be the target of the host page's links. */
 function unpack(): void {
   const packed = readPacked();
   if (!packed) return;
-  window.microsimUnsaved = packed.work;
+  Object.assign(unsavedWork(), packed.work);
   window.name = packed.name;
+  dispatchEvent(new Event(WORK_EVENT));
 }
 
 /** Another page may have chosen the name. */
