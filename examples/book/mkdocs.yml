@@ -30,3 +30,4 @@ nav:
   - Quorums: quorums.md
   - Split brain: split-brain.md
   - Gossip: gossip.md
+  - Homework: homework.md

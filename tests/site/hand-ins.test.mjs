@@ -20,7 +20,7 @@ const { pack } = await load('web/node/link.ts');
 const patterns = patternsFor(phrases);
 const parse = async (text) =>
   (await readMessages(text, { loadParser, hasWork: () => false }))
-    .flatMap((message) => cutText(message.text, patterns))
+    .flatMap((message) => [...cutText(message.text, patterns)])
     .filter(({ isHandIn }) => isHandIn)
     .map((piece) => parseText(piece.text, patterns))
     .map(({ name, date, hasFooter, sections }) => ({ name, date, isCutShort: !hasFooter, sections }));

@@ -40,7 +40,9 @@ function textOf(node: Node): string {
   if (node.matches('br')) return BREAK;
   if (node.matches('pre')) return PARAGRAPH + codeText(node) + PARAGRAPH;
   if (node.matches('ul, ol')) return PARAGRAPH + listText(node) + PARAGRAPH;
-  if (node.matches('tr')) return [...node.children].map((cell) => tidy(textOf(cell))).join(' | ') + BREAK;
+  // Code with line numbers is a table too.
+  if (node.matches('tr') && !node.querySelector('pre'))
+    return [...node.children].map((cell) => tidy(textOf(cell))).join(' | ') + BREAK;
   const text = childText(node);
   if (node.matches('sup')) return `^${grouped(text)}`;
   if (node.matches('sub')) return `_${grouped(text)}`;

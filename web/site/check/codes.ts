@@ -43,6 +43,7 @@ export async function findCodes(text: string, budget: { bytes: number }): Promis
     groups.push([/[^\P{L}A-Z]/u.test(foreignText) ? { ...code, foreignText } : code]);
     position = end;
   }
+  await pause();
   return [...groups.flat(), ...findDamaged(spaced.slice(position), position)];
 }
 

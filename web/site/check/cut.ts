@@ -24,24 +24,25 @@ const MAX_HEADING = 500;
 export const hasResults = (text: string, { letters }: Patterns): boolean =>
   /\/(main|offline)(\.html)?#|link-version/.test(text) || letters.counts.test(lettersOf(text));
 
-export function cutText(text: string, patterns: Patterns): Piece[] {
+export function* cutText(text: string, patterns: Patterns): Generator<Piece> {
   const marks = findMarks(text, patterns);
-  const pieces: Piece[] = [];
   let position = 0;
-  const cutAt = (end: number, hasHeading: boolean) => {
+  const cutAt = (end: number, hasHeading: boolean): Piece[] => {
     const piece = text.slice(position, end);
     const isHandIn = hasHeading || hasResults(piece, patterns);
     const length = isHandIn ? lengthOfWork(piece, patterns) : piece.length;
-    pieces.push({ text: piece.slice(0, length), isHandIn }, { text: piece.slice(length), isHandIn: false });
     position = end;
+    return [
+      { text: piece.slice(0, length), isHandIn },
+      { text: piece.slice(length), isHandIn: false },
+    ];
   };
   for (const [i, mark] of marks.entries()) {
     if (mark.start < position) continue;
-    cutAt(mark.isHeading ? mark.start : mark.end, false);
-    if (mark.isHeading) cutAt(endOfHandIn(marks, i) ?? text.length, true);
+    yield* cutAt(mark.isHeading ? mark.start : mark.end, false);
+    if (mark.isHeading) yield* cutAt(endOfHandIn(marks, i) ?? text.length, true);
   }
-  cutAt(text.length, false);
-  return pieces;
+  yield* cutAt(text.length, false);
 }
 
 /** A hand-in without its end may run into the headings of others, which were cut off before their totals. */

@@ -50,7 +50,7 @@ async function csvOf(gradebook: Gradebook): Promise<string> {
       say('check.script.copied_at'),
       say('check.script.puzzles_solved', { count: requiredCount(gradebook, 'puzzle') }),
       say('check.script.questions_answered', { count: requiredCount(gradebook, 'question') }),
-      ...headings,
+      ...headings.map((heading) => heading.replace(/\s+/g, ' ')),
       say('check.script.notes'),
     ]),
   ];

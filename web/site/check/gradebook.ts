@@ -47,6 +47,17 @@ function gradebookFor({ id, title }: Sheet, gradebooks: Gradebook[]): Gradebook 
   return gradebooks.at(-1)!;
 }
 
+/** In letters. */
+const OPENING_LENGTH = 16;
+
+/** Releases up to 0.13.0 wrote no ids, cut a question after its first paragraph and garbled its formulas. */
+function columnWithWording(wording: string, columns: Column[]): Column | undefined {
+  const opening = wording.slice(0, OPENING_LENGTH);
+  const startsAlike = ({ id, wordings }: Column) => id && [...wordings].some((each) => each.startsWith(opening));
+  const similar = opening.length === OPENING_LENGTH ? columns.filter(startsAlike) : [];
+  return columns.find(({ wordings }) => wordings.has(wording)) ?? (similar.length === 1 ? similar[0] : undefined);
+}
+
 /** A task that only some students had, because the page has changed, goes after the one that it followed for them. */
 function placeEntries({ entries }: Sheet, columns: Column[]): Row['entries'] {
   const placed: Row['entries'] = new Map();
@@ -54,9 +65,10 @@ function placeEntries({ entries }: Sheet, columns: Column[]): Row['entries'] {
   for (const entry of entries) {
     const { kind, id, title, isOptional } = entry;
     const wording = lettersOf(title);
-    const fits = (column: Column) =>
-      column.kind === kind && (id ? column.id === id : column.wordings.has(wording) && !placed.has(column));
-    const column = columns.find(fits) ?? { kind, id, title, isOptional, wordings: new Set<string>() };
+    const known = id
+      ? columns.find((column) => column.kind === kind && column.id === id)
+      : columnWithWording(wording, columns.filter((column) => column.kind === kind && !placed.has(column)));
+    const column = known ?? { kind, id, title, isOptional, wordings: new Set<string>() };
     if (!columns.includes(column)) columns.splice(position, 0, column);
     column.wordings.add(wording);
     column.isOptional &&= isOptional;

@@ -31,29 +31,36 @@ export async function pairUp(text: string, patterns: Patterns, budget: { bytes: 
     await pause();
     const before = text.slice(position, code.start);
     const isSameCode = code.lacks === 'start' && previous?.lacks === 'end';
-    const rest = isSameCode ? withoutCodes(before, patterns) : [];
+    const rest = isSameCode ? await withoutCodes(before, patterns) : [];
     if (isSameCode && rest.every((item) => typeof item === 'string')) groups.push(rest);
-    else groups.push(upToCode(before, code, patterns));
+    else groups.push(await upToCode(before, code, patterns));
     position = code.end;
     previous = code;
   }
-  return [...groups.flat(), ...withoutCodes(text.slice(position), patterns)];
+  return [...groups.flat(), ...(await withoutCodes(text.slice(position), patterns))];
 }
 
-const withoutCodes = (text: string, patterns: Patterns): Item[] =>
-  cutText(text, patterns).map((piece) => (piece.isHandIn ? { text: piece.text } : piece.text));
+async function withoutCodes(text: string, patterns: Patterns): Promise<Item[]> {
+  const items: Item[] = [];
+  await pause();
+  for (const piece of cutText(text, patterns)) {
+    items.push(piece.isHandIn ? { text: piece.text } : piece.text);
+    await pause();
+  }
+  return items;
+}
 
-function upToCode(before: string, code: Code, patterns: Patterns): Item[] {
+async function upToCode(before: string, code: Code, patterns: Patterns): Promise<Item[]> {
   const { contents } = code;
   // An unchanged text is found by its own words, so it may be in any language and from any release.
   const own = typeof contents !== 'string' && findOwnText(before, contents);
   if (own && !hasResults(before.slice(own.end), patterns)) {
     const end = own.end + /^\\?[.。]?/.exec(before.slice(own.end))![0].length;
     const pair = { text: before.slice(own.start, end), code, inside: before.slice(end), linkNotes: own.linkNotes };
-    return [...withoutCodes(before.slice(0, own.start), patterns), pair];
+    return [...(await withoutCodes(before.slice(0, own.start), patterns)), pair];
   }
 
-  const items = withoutCodes(before, patterns);
+  const items = await withoutCodes(before, patterns);
   const index = items.map((item) => typeof item).lastIndexOf('object');
   const last = items[index] as Pair | undefined;
   const alone = { text: '', code };

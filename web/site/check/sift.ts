@@ -18,7 +18,7 @@ const FILLER = '\0';
 export class Sifted {
   readonly kept: string;
   private readonly plain: string;
-  private readonly offsets: number[] = [];
+  private readonly offsets: Uint32Array;
 
   /** `wanted` is a global pattern. */
   constructor(text: string, wanted = LETTERS) {
@@ -28,10 +28,12 @@ export class Sifted {
       .replace(/&amp;(?:amp;)*(?:#?\w{2,8};)?/g, (html) => unescapeAgain(html).padEnd(html.length, FILLER))
       .replace(ENTITY, (html) => decodeEntity(html).padEnd(html.length, FILLER));
     let kept = '';
+    const offsets = new Uint32Array(this.plain.length);
     for (const { 0: run, index } of this.plain.matchAll(wanted)) {
+      for (let i = 0; i < run.length; i++) offsets[kept.length + i] = index + i;
       kept += run;
-      for (let i = 0; i < run.length; i++) this.offsets.push(index + i);
     }
+    this.offsets = offsets.subarray(0, kept.length);
     this.kept = kept;
   }
 

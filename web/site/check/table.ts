@@ -72,6 +72,8 @@ export class GradebookView {
       {},
       element('tr', {}, ...headings.map((each) => element('th', { scope: 'col' }, each))),
     );
+    const table = element('table', { ariaLabel: title }, head, body);
+    table.style.setProperty('--tasks', `${columns.length}`);
     const hasStar = rows.some(({ entries }) =>
       [...entries.values()].some((each) => each.kind === 'puzzle' && each.work.wasShown),
     );
@@ -81,7 +83,7 @@ export class GradebookView {
         'section',
         { className: 'gradebook' },
         element('header', {}, heading, this.downloadButton),
-        element('div', { className: 'table' }, element('table', { ariaLabel: title }, head, body)),
+        element('div', { className: 'table' }, table),
         hasStar ? element('p', { className: 'fine' }, `* ${sayResult('results_shown')}`) : '',
         questions.length ? element('h3', {}, say('check.script.by_question')) : '',
         ...questions.map((column) => this.answersTo(column)),
@@ -124,7 +126,7 @@ export class GradebookView {
       for (const cell of view.querySelectorAll('td')) cell.remove();
       view.append(
         ...columns.map((column) => cellOf(entries.get(column), handIn)),
-        element('td', { className: notes.length ? 'notes' : '' }, ...notes.map((note) => element('div', {}, note))),
+        element('td', {}, ...notes.map((note) => element('div', {}, note))),
       );
       if (wholeRow.isConnected) showWhole();
     };
