@@ -128,6 +128,7 @@ test('an English copy checks a Chinese hand-in, and names the sim that it lacks'
   await page.locator('#hand-ins').fill(recorded('zh'));
   await page.locator('#check button').click();
   await page.locator('#checked[aria-busy=false]').waitFor();
+  await page.locator('.gradebook th button').click();
   assert.deepEqual(await page.locator('#checked li').evaluateAll((rows) => rows.map((row) => row.className)), ['solved', 'solved', 'unsolved', 'unchecked']);
   assert.match(await page.locator('#checked .unsaved').innerText(), /Paxos/);
   assert.deepEqual(faults, []);

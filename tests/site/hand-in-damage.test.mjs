@@ -67,7 +67,7 @@ test('a hand-in that lost its code is graded from its text', async () => {
   assert.deepEqual(handIns.map(gradeOf), [...students.map(({ coded }) => coded.truth), grace].map(gradeOf));
 });
 
-/** The text that web/host/questions.ts takes from a question's HTML. */
+/** The text that web/host/question-text.ts takes from a question's HTML. */
 const asHandedIn = (question) =>
   question
     .replace(/ <span data-aside>.*?<\/h3>/, ': ')
@@ -255,7 +255,7 @@ test('a code with a wrong or missing character, or without an end, is damaged, a
 
 test('a code that is too new, too large or of the wrong shape is not read', async () => {
   const codeWith = (fields) => writeCode({ name: '', date: '', sims: [], passages: [], ...fields });
-  assert.deepEqual(await problemsIn(ada.text.replace('MSHANDIN01', 'MSHANDIN02')), ['newer_code']);
+  assert.deepEqual(await problemsIn(ada.text.replace('MSHANDIN02', 'MSHANDIN03')), ['newer_code']);
   assert.deepEqual(await problemsIn(codeWith({ name: 'a'.repeat(1_000_000) }) + ada.text), ['large_code', undefined]);
   const large = [...'abcdefghijk'].map((letter) => codeWith({ name: letter.repeat(990_000) }));
   assert.equal((await problemsIn(large.join(''))).indexOf('large_code'), 10);

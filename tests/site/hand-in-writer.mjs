@@ -10,7 +10,7 @@ Object.assign(globalThis, {
   microsimWords: words,
   document: { documentElement: { lang: 'en', dataset: {} } },
 });
-const { writeHandIn } = await load('web/page/results/hand-in.ts');
+export const { writeHandIn, writeSubmission } = await load('web/page/results/hand-in.ts');
 const { resultOf } = await load('web/page/results/report.ts');
 
 /** Hands in the same work again, with today's writer. */

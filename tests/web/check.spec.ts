@@ -9,7 +9,7 @@ import site from '../../shell-html/texts.json';
 import type * as Code from '../../web/page/results/code';
 import report from '../../web/page/results/results.texts.json';
 import { EMAILS } from '../site/mail.mjs';
-import { button } from './sim';
+import { checkHandIns as check } from './hand-ins';
 import { ROOT } from './site';
 
 // Playwright loads a spec with require(), which in Node.js 18 can't load this module's Base32 library.
@@ -23,14 +23,6 @@ const { writeCode } = new Function(`${outputFiles[0]!.text}; return code;`)() as
 
 const recorded = (name: string) => readFileSync(join(ROOT, `tests/released/0.8.0/hand-ins/${name}.txt`), 'utf8');
 const statuses = (page: Page) => page.locator('#checked li').evaluateAll((rows) => rows.map((row) => row.className));
-
-async function check(page: Page, text: string): Promise<void> {
-  await page
-    .getByLabel(site['check.paste'])
-    .evaluate((box: HTMLTextAreaElement, text) => void (box.value = text), text);
-  await button(page, site['check.button']).click();
-  await page.locator('#checked[aria-busy=false]').waitFor({ state: 'attached' });
-}
 
 test.beforeEach(async ({ page }) => {
   await page.goto('/sims/shared/results.html');
@@ -131,7 +123,7 @@ test('a renamed copy shows both names, and a code over the limit names it', asyn
   const large = writeCode({ name: 'a'.repeat(1_000_000), date: '', sims: [], passages: [] });
   await check(page, `${coded.replace('Ada Lovelace', 'Bob')}\n${large}`);
   const handIns = page.locator('#checked article');
-  await expect(handIns.first().locator('h2 bdi')).toHaveText('Bob');
+  await expect(handIns.first().locator('h3 bdi')).toHaveText('Bob');
   await expect(handIns.first().locator('.unsaved').first()).toContainText('Ada Lovelace');
   await expect(handIns.last().locator('.unsaved')).toContainText('1,000,000');
 });
@@ -209,4 +201,13 @@ test("a sim that doesn't load leaves only its own puzzles unchecked", async ({ p
   await context.route(/quorum-calculator.*wasm/, (route) => route.fulfill({ status: 404 }));
   await check(page, recorded('en'));
   expect((await statuses(page)).slice(0, 4)).toEqual(['unchecked', 'unchecked', 'unsolved', 'solved']);
+});
+
+test('a large paste stays out of the text box, and is checked with whatever is typed around it', async ({ page }) => {
+  const box = page.getByLabel(site['check.paste']);
+  await box.fill(`${recorded('de')}\n`);
+  await page.keyboard.insertText(Array.from({ length: 50 }, (_, i) => recorded('en').replace('Ada', `${i}`)).join('\n'));
+  expect((await box.inputValue()).slice(recorded('de').length)).toMatch(/^\n\[.{10,50}\]\n$/);
+  await page.locator('#check .primary').click();
+  await expect(page.locator('.gradebook tbody tr')).toHaveCount(51);
 });

@@ -11,6 +11,7 @@ import replay from '../../web/page/guide/replay.texts.json';
 import manual from '../../web/page/help/manual.texts.json';
 import report from '../../web/page/results/results.texts.json';
 import texts from '../../web/page/story/story.texts.json';
+import { checkHandIns } from './hand-ins';
 import { advance, button, FRAME, openDialog, openHost, openPlain, openRecap, settle, state, untilReady } from './sim';
 import { ROOT } from './site';
 
@@ -21,7 +22,7 @@ test.use({ viewport: { width: 1280, height: 800 } });
 
 const row = (page: Page) => page.locator('tbody tr');
 const nextButton = (page: Page) => page.getByRole('button', { name: stage.story_next.replace('{title}', '').trim() });
-const replays = (page: Page) => page.locator('.replays a');
+const replays = (page: Page) => page.locator('.replays a, #tasks a');
 
 const verdict = (page: Page | Frame) => page.locator('.verdict');
 
@@ -90,10 +91,9 @@ test('a student hands in moves and written answers as one text, and a teacher re
   await expect(page.getByLabel(report.results_answer).first()).toHaveValue(answer);
 
   await page.getByRole('link', { name: site['results.title'] }).click();
-  await expect(row(page).locator('td').nth(1)).toHaveText('1 of 3');
-  await expect(row(page)).toHaveCount(1);
-  expect(await page.locator('#answers dd').allInnerTexts()).toEqual([answer, 'Last']);
-  await expect(page.locator('#answers dt').first()).toHaveText(/^3\. .*“Survive three crashes”.*fewer replicas\?$/);
+  await expect(page.locator('#tasks li')).toHaveClass(['open', 'open', 'done', 'open', 'done', 'open', 'open', 'done']);
+  expect(await page.locator('#tasks .done dd').allInnerTexts()).toEqual([answer, 'Last']);
+  await expect(page.locator('#tasks dt').first()).toHaveText(/^3\. .*“Survive three crashes”.*fewer replicas\?$/);
   await expect(page.getByText(report.results_practice)).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await copy(page);
@@ -110,8 +110,7 @@ test('a student hands in moves and written answers as one text, and a teacher re
   await expect(verdict(teacher)).toHaveText(texts.story_solved, { timeout: 30_000 });
   expect(await state(teacher)).toMatchObject({ w: 5, r: 1, lastRead: { stale: true } });
   await teacher.goto(new URL(`${RESULTS}#check`, url).href);
-  await teacher.getByLabel(site['check.paste']).fill(text.replaceAll('\n', '   '));
-  await button(teacher, site['check.button']).click();
+  await checkHandIns(teacher, text.replaceAll('\n', '   '));
   await expect(teacher.locator('#checked .solved a')).toHaveAttribute('href', `../quorum-calculator/main.html${new URL(url).hash}`);
   await expect(teacher.locator('#checked bdi')).toHaveText('Ada <L>');
   expect(await teacher.locator('#checked dd:not(.unanswered)').allInnerTexts()).toEqual([answer, 'Last']);
@@ -181,7 +180,7 @@ test("work in another site's frame is handed in from there, and the replay of a 
 
 test('a browser that stores nothing says so, and the work can still be handed in', async ({ page }) => {
   const copy = await watchClipboard(page);
-  await page.addInitScript(() => Object.defineProperty(window, 'localStorage', { get: () => JSON.parse('refused') }));
+  await page.context().addInitScript(() => Object.defineProperty(window, 'localStorage', { get: () => JSON.parse('refused') }));
   await openPlain(page, '#task=survive&renderer=none');
   await solveSurvive(page);
   await openDialog(page, 'results');
@@ -199,11 +198,9 @@ test('a browser that stores nothing says so, and the work can still be handed in
   await sim.getByRole('button', { name: texts.story_attack }).click();
   await advance(sim, 60);
   await expect(sim.locator('#sentence')).toContainText(texts.story_unsaved);
-  const next = await follow(page, 'a[href$="task=resize"]');
-  await page.locator('.actions .primary').click();
-  await expect(next.locator('.report .earned')).toHaveCount(1);
-  await expect(next.locator('.report dd')).toHaveText('Seven');
-  await expect(next.locator('.report textarea'), 'the student page has the boxes').toHaveCount(0);
+  await follow(page, 'a[href$="task=resize"]');
+  const [results] = await Promise.all([page.context().waitForEvent('page'), page.locator('.actions .primary').click()]);
+  await expect(results.locator('#tasks .done')).toHaveText([/Survive three crashes/, /Seven$/]);
 });
 
 test('in a frame that can store nothing, work survives the worksheet, Back and a reload', async ({ page }) => {
@@ -237,6 +234,20 @@ test('in a frame that can store nothing, work survives the worksheet, Back and a
   }
   await Promise.all([students.waitForNavigation(), students.evaluate(() => location.reload())]);
   await expectWork();
+  await students.locator('.actions .primary').click();
+  await expect(students.locator('#tasks .done')).toHaveCount(2);
+});
+
+test("a sim's My results in two tabs has one name and one answer", async ({ page, context }) => {
+  const tabs = [page, await context.newPage()];
+  for (const tab of tabs) {
+    await openPlain(tab, '#renderer=none');
+    await openDialog(tab, 'results');
+  }
+  for (const label of [report.results_name, report.results_written]) {
+    await tabs[0]!.getByLabel(label).fill('First');
+    await expect(tabs[1]!.getByLabel(label)).toHaveValue('First');
+  }
 });
 
 test('a replay link that is cut short says so', async ({ page }) => {

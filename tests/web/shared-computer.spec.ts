@@ -54,7 +54,7 @@ test('clearing keeps what a student wrote, and erasing leaves nothing, in any ta
   await expect(clear).toBeVisible();
   page.once('dialog', (question) => question.accept());
   await clear.click();
-  await page.goto(RESULTS);
+  await page.goto(`${RESULTS}#all`);
   await expect(page.locator('#answers dd')).toHaveText(['Ada has homework', 'Ada says seven', /\/\/ Ada$/]);
   const listed = [...PROGRESS, ...WRITING, ...SETTINGS, ...TAB];
   const keys = (await stored(editor)).map(([key]) => key);
