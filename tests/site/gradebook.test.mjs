@@ -15,7 +15,8 @@ const { writeCode } = await load('web/page/results/code.ts');
 
 const [ada] = await read(recorded('en'));
 const survive = ada.works[0].puzzles[0].replay.link.query;
-const QUESTION = 'A ring has 2^32 positions.\n\n1. Why?\n2. And list<int>?\n\n    if a > b:\n        return\n\n- Be brief.';
+const QUESTION =
+  'A ring has 2^32 positions.\n\n1. Why?\n2. And list<int>?\n\n    if a > b:\n        return\n\n- Be brief.';
 
 const puzzle = (id, replay = '') => ({
   kind: 'puzzle',
@@ -28,7 +29,13 @@ const puzzle = (id, replay = '') => ({
 });
 const question = (id, title, answer = '') => ({ kind: 'question', id, title, isOptional: false, answer });
 const handIn = (name, week, tasks, time = 1) =>
-  writeSubmission({ id: `week-${week}`, title: `Week ${week}`, tasks }, 'https://school.example/sims/', name, '2027', time);
+  writeSubmission(
+    { id: `week-${week}`, title: `Week ${week}`, tasks },
+    'https://school.example/sims/',
+    name,
+    '2027',
+    time,
+  );
 const week4 = (name, replay, answer, time) =>
   handIn(name, 4, [question('ring', QUESTION, answer), puzzle('survive', replay)], time);
 
@@ -40,7 +47,11 @@ async function tablesOf(...texts) {
   const cellOf = (entry) => entry && (entry.work.outcome ?? entry.work.answer);
   const tables = (await gradebooksOf(handIns)).map(({ title, columns, rows }) => [
     title,
-    rows.map((row) => [row.handIn.name, ...columns.map((each) => cellOf(row.entries.get(each))), notesOn(row).length > 0]),
+    rows.map((row) => [
+      row.handIn.name,
+      ...columns.map((each) => cellOf(row.entries.get(each))),
+      notesOn(row).length > 0,
+    ]),
   ]);
   return Object.fromEntries(tables);
 }

@@ -206,7 +206,9 @@ test("a sim that doesn't load leaves only its own puzzles unchecked", async ({ p
 test('a large paste stays out of the text box, and is checked with whatever is typed around it', async ({ page }) => {
   const box = page.getByLabel(site['check.paste']);
   await box.fill(`${recorded('de')}\n`);
-  await page.keyboard.insertText(Array.from({ length: 50 }, (_, i) => recorded('en').replace('Ada', `${i}`)).join('\n'));
+  await page.keyboard.insertText(
+    Array.from({ length: 50 }, (_, i) => recorded('en').replace('Ada', `${i}`)).join('\n'),
+  );
   expect((await box.inputValue()).slice(recorded('de').length)).toMatch(/^\n\[.{10,50}\]\n$/);
   await page.locator('#check .primary').click();
   await expect(page.locator('.gradebook tbody tr')).toHaveCount(51);

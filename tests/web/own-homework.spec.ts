@@ -33,7 +33,8 @@ markdown_extensions: [attr_list, md_in_html, fenced_code]
 extra_javascript: [sims/shared/embed.js]
 `;
 
-const MATHML = '<math><mfrac><mrow><mi>N</mi><mo>+</mo><mn>1</mn></mrow><msup><mn>2</mn><mi>k</mi></msup></mfrac></math>';
+const MATHML =
+  '<math><mfrac><mrow><mi>N</mi><mo>+</mo><mn>1</mn></mrow><msup><mn>2</mn><mi>k</mi></msup></mfrac></math>';
 
 const PAGES = {
   'week-5.md': `# Week 5
@@ -60,7 +61,8 @@ Blank lines?
 </micro-question>
 
 [Results](sims/shared/results.html)`,
-  'puzzles.md': '# Only puzzles\n\n[Story](sims/quorum-calculator/main.html#story=1), [results](sims/shared/results.html)',
+  'puzzles.md':
+    '# Only puzzles\n\n[Story](sims/quorum-calculator/main.html#story=1), [results](sims/shared/results.html)',
   'index.md': '# Databases\n\n[Week 3](week-3.md)',
   'week-3.md': `# Week 3
 
@@ -73,7 +75,8 @@ Then [depose the leader](sims/split-brain-scenario/main.html#task=depose).
 1. <micro-question id="fence">What does fencing add?</micro-question>
 
 Hand in [your results](sims/shared/results.html), and go on to [next week](week-4.md).`,
-  'week-4.md': '# Week 4\n\n<micro-question id="why">Why gossip?</micro-question>\n\n[Last week](week-3.md), [your results](sims/shared/results.html)',
+  'week-4.md':
+    '# Week 4\n\n<micro-question id="why">Why gossip?</micro-question>\n\n[Last week](week-3.md), [your results](sims/shared/results.html)',
   'mistakes.md': `# Mistakes
 
 <micro-question>No id?</micro-question>

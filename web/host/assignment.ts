@@ -95,7 +95,8 @@ function prepareLink(event: Event): void {
 /** `resultsUrl` is for a page that has no link of its own. */
 export function watchAssignment(resultsUrl: string): void {
   for (const type of ['click', 'auxclick', 'contextmenu']) addEventListener(type, prepareLink, true);
-  addEventListener(WORK_EVENT, ({ target }) => target !== window && recordPage()); // work in one of the page's sims
+  // A sim on the page has changed the work. If it is erasing everything, waiting keeps this from storing a new record.
+  addEventListener(WORK_EVENT, ({ target }) => target !== window && setTimeout(recordPage));
   window.microsimAssignment = () => {
     const handIn = () => {
       const link = document.body.appendChild(element('a', { href: findResultsLink()?.href ?? resultsUrl }));

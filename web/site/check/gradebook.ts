@@ -67,7 +67,10 @@ function placeEntries({ entries }: Sheet, columns: Column[]): Row['entries'] {
     const wording = lettersOf(title);
     const known = id
       ? columns.find((column) => column.kind === kind && column.id === id)
-      : columnWithWording(wording, columns.filter((column) => column.kind === kind && !placed.has(column)));
+      : columnWithWording(
+          wording,
+          columns.filter((column) => column.kind === kind && !placed.has(column)),
+        );
     const column = known ?? { kind, id, title, isOptional, wordings: new Set<string>() };
     if (!columns.includes(column)) columns.splice(position, 0, column);
     column.wordings.add(wording);

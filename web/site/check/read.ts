@@ -26,7 +26,8 @@ export async function readHandIns(
 ): Promise<HandIn[]> {
   if (pasted.length > LIMITS.characters) throw new LimitError('characters');
   const patterns = patternsFor(languages);
-  const hasWork = (text: string) => text.includes(START) || [...cutText(text, patterns)].some(({ isHandIn }) => isHandIn);
+  const hasWork = (text: string) =>
+    text.includes(START) || [...cutText(text, patterns)].some(({ isHandIn }) => isHandIn);
   const budget = { bytes: LIMITS.bytesInAllCodes };
   const messages = await readMessages(pasted, { loadParser, hasWork });
   const paired: Item[][] = [];
