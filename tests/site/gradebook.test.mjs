@@ -103,11 +103,11 @@ test('an edit, a lost code, a false claim, a missing name and a second hand-in a
     week4('', '', 'Mine'),
   );
   assert.deepEqual(tables['Week 4'], [
-    ['', 'Mine', 'not_listed', true],
     ['Ada', 'Yes', 'solved', true],
     ['Bo', undefined, 'solved', true],
     ['Cy', 'Yes', 'other_puzzle', true],
     ['Di', 'Second', 'not_listed', true],
+    ['', 'Mine', 'not_listed', true],
   ]);
 });
 

@@ -10,7 +10,8 @@ Object.assign(globalThis, {
   microsimWords: words,
   document: { documentElement: { lang: 'en', dataset: {} } },
 });
-export const { writeHandIn, writeSubmission } = await load('web/page/results/hand-in.ts');
+const handIns = await load('web/page/results/hand-in.ts');
+export const { writeSubmission } = handIns;
 const { resultOf } = await load('web/page/results/report.ts');
 
 /** Hands in the same work again, with today's writer. */
@@ -25,7 +26,7 @@ export function withCode({ name, date, works, pages, time }, tag = 'en') {
         .map(({ title, wasShown, replay: { link } }) => ({ id: link.task, title, wasShown, replay: link.query })),
     }),
   );
-  return writeHandIn(results, name, date, pages, time);
+  return handIns.writeHandIn(results, name, date, pages, time);
 }
 
 /** Returns a function that picks an item. @param {number} seed */

@@ -44,9 +44,9 @@ test('hand-ins get their verdicts from this copy alone, and their text stays tex
     [wrapped, recorded('en').replace('n=7@', 'n=5@'), recorded('zh').replace(/,w=4@\S*/, '')].join('\n'),
   );
   await expect(page.locator('#checked li:first-child')).toHaveClass([
-    'solved',
-    'solved',
     'by_hand',
+    'solved',
+    'solved',
     'solved',
     'damaged',
     'solved',
@@ -79,11 +79,11 @@ test('a code survives an export, and what is damaged or unclear gets no grade', 
   await expect(handIns.first().locator('.solved')).toHaveCount(3);
   await expect(handIns.first().locator('.unanswered').first()).toHaveText(report.results_unanswered);
   await expect(handIns.locator('.unsaved strong')).toHaveText([
-    site['check.script.damaged'],
     site['check.script.by_hand'],
+    site['check.script.damaged'],
   ]);
-  await expect(handIns.nth(2).locator('li')).toHaveClass(['by_hand', 'by_hand', 'by_hand']);
-  await expect(handIns.nth(2).getByText('With seven replicas')).toBeVisible();
+  await expect(handIns.nth(1).locator('li')).toHaveClass(['by_hand', 'by_hand', 'by_hand']);
+  await expect(handIns.nth(1).getByText('With seven replicas')).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
@@ -139,7 +139,7 @@ test('“Copied” goes away when the name changes', async ({ page }) => {
 test('the worker can judge every sim', async ({ page }) => {
   const text = recorded('every-puzzle');
   await check(page, text);
-  await expect(page.locator('#checked .solved')).toHaveCount(text.match(/http/g)!.length);
+  await expect(page.locator('#checked li.solved')).toHaveCount(text.match(/http/g)!.length);
 });
 
 test('a replay that several students hand in is judged once, and each gets its verdict', async ({ page }) => {

@@ -5,6 +5,12 @@ import { attempt } from './attempt.mjs';
 import { predatesErasure } from './browser-storage';
 import { hasUnsavedWork, holder, unsavedWork, WORK_EVENT } from './storage';
 
+declare global {
+  interface Window {
+    microsimCarriesWork?: boolean;
+  }
+}
+
 const PREFIX = 'microsims-unsaved:';
 
 /** The pages that unpack the name again. */
@@ -12,7 +18,9 @@ const OUR_PAGE = /\/(students|sheet|results)(\.[\w-]+)*$/;
 
 /** Call this before reading any work. */
 export function carryUnsavedWork(): void {
-  if (holder !== window) return; // the page around this one has the work
+  // The page around this one may have the work, and another of this page's scripts may be carrying it already.
+  if (holder !== window || window.microsimCarriesWork) return;
+  window.microsimCarriesWork = true;
   // A tab may go on to any site, which could read the name. A frame goes only where its links or its host send it.
   let mayCarry = parent !== window;
   addEventListener('click', ({ target, defaultPrevented, ctrlKey, metaKey, shiftKey }) => {

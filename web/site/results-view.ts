@@ -6,7 +6,7 @@ import {
   answerList,
   footnote,
   type Result,
-  replayUrl,
+  taskReplayUrl,
   say,
   solutionLink,
   taskLabel,
@@ -17,7 +17,7 @@ import { isDone } from '../page/results/tasks';
 function taskContent(task: TaskResult): HTMLElement | string {
   if (task.kind === 'question') return answerList([{ question: task.title, answer: task.answer }]);
   if (task.kind === 'steps' || !task.replay) return taskLabel(task);
-  return newTabLink(replayUrl(`../${task.id.split('/')[0]}/main.html`, task.replay), taskLabel(task));
+  return newTabLink(taskReplayUrl(task, new URL('..', location.href).href), taskLabel(task));
 }
 
 const taskItem = (task: TaskResult): HTMLElement =>

@@ -6,7 +6,7 @@ import { MAX_CODE_BYTES, MAX_PASTE_LENGTH } from '../../common/limits';
 import { readName } from '../../common/replays';
 import { WORK_EVENT } from '../../common/storage';
 import { type Contents, type Homework, type Submission, type TaskResult, writeCode } from './code';
-import { footnote, type Result, replayUrl, say, summary, taskLabel, today, total } from './report';
+import { footnote, type Result, say, summary, taskLabel, taskReplayUrl, today, total } from './report';
 
 /** Mail filters rewrite links, and rendered Markdown drops the numbers of what it takes for a list. */
 const LINK_OR_NUMBER = /(?<= )\S+#play=1&\S+|^\d+\. /m;
@@ -56,7 +56,7 @@ export function writeSubmission(assignment: Submission, simsUrl: string, name: s
     if (task.kind === 'question')
       return task.answer ? quoted(task.title, task.answer) : `${task.title}\n(${say('results_unanswered')})`;
     if (task.kind === 'steps' || !task.replay) return `- ${taskLabel(task)}`;
-    return `- ${taskLabel(task)}: ${replayUrl(`${simsUrl}${task.id.split('/')[0]}/main.html`, task.replay)}`;
+    return `- ${taskLabel(task)}: ${taskReplayUrl(task, simsUrl)}`;
   };
   const { title, tasks } = assignment;
   const solved = tasks.flatMap((task) => (task.kind === 'puzzle' && task.isSolved ? task : []));

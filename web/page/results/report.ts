@@ -23,6 +23,10 @@ export function replayUrl(pageUrl: string, query: string): string {
   return `${pageUrl}#play=1&${query}&play=1${lang}`;
 }
 
+/** `simsUrl` is the folder of the sims. */
+export const taskReplayUrl = ({ id, replay }: { id: string; replay: string }, simsUrl: string): string =>
+  replayUrl(`${simsUrl}${id.split('/')[0]}/main.html`, replay);
+
 export const programsAsAnswers = (replays: string[]) =>
   latestPrograms(replays).map(({ challenge, text }) => ({
     id: `program-${challenge}`,

@@ -97,8 +97,10 @@ export function submissionOf(assignment: Assignment, outlines: Outline[]): Submi
 export const homeworkOf = (assignments: Assignment[], outlines: Outline[]): Homework[] =>
   assignments
     .filter(({ id }) => readAnswers(id).length && !outlines.some((outline) => outline.id === id))
-    .map((assignment) => {
-      const { title, tasks } = submissionOf(assignment, outlines);
+    .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }))
+    .map((page) => {
+      const own = page.tasks.filter((task) => task.kind !== 'question' || task.owner === page.id);
+      const { title, tasks } = submissionOf({ ...page, tasks: own }, outlines);
       return {
         title,
         answers: tasks.flatMap((task) =>

@@ -101,7 +101,7 @@ function byStudent(rows: Row[]): Row[] {
     return current;
   });
   const { compare } = new Intl.Collator(document.documentElement.lang, { numeric: true });
-  return kept.sort((a, b) => compare(a.handIn.name, b.handIn.name));
+  return kept.sort((a, b) => Number(!a.handIn.name) - Number(!b.handIn.name) || compare(a.handIn.name, b.handIn.name));
 }
 
 /** Work outside any assignment comes last, along with whatever couldn't be read. */
