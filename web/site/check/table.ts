@@ -13,7 +13,7 @@ import type { Entry } from './sheets';
 import { handInView, missingAnswer } from './view';
 
 /** A browser lays out all the rows that arrive within a frame at once. */
-const ROWS_PER_FRAME = 40;
+const ROWS_PER_FRAME = 25;
 
 /** A cell shows the start of an answer, and the list below the table has all of it. */
 const MAX_PREVIEW_LENGTH = 200;
@@ -66,13 +66,12 @@ export class GradebookView {
       ...columns.map((column) => clipped(headingOf(column))),
       say('check.script.by_hand'),
     ];
-    const body = element('tbody');
     const head = element(
       'thead',
       {},
       element('tr', {}, ...headings.map((each) => element('th', { scope: 'col' }, each))),
     );
-    const table = element('table', { ariaLabel: title }, head, body);
+    const table = element('table', { ariaLabel: title }, head);
     table.style.setProperty('--tasks', `${columns.length}`);
     const hasStar = rows.some(({ entries }) =>
       [...entries.values()].some((each) => each.kind === 'puzzle' && each.work.wasShown),
@@ -90,7 +89,8 @@ export class GradebookView {
       ),
     );
     for (let i = 0; i < rows.length; i += ROWS_PER_FRAME) {
-      body.append(...rows.slice(i, i + ROWS_PER_FRAME).map((row) => this.rowView(row)));
+      // A browser keeps the layout of a <tbody> that hasn't changed.
+      table.append(element('tbody', {}, ...rows.slice(i, i + ROWS_PER_FRAME).map((row) => this.rowView(row))));
       await nextFrame();
     }
   }
