@@ -236,6 +236,8 @@ test('in a frame that can store nothing, work survives the worksheet, Back and a
   await expectWork();
   await students.locator('.actions .primary').click();
   await expect(students.locator('#tasks .done')).toHaveCount(2);
+  await students.evaluate(() => history.back());
+  await expectWork();
 });
 
 test("a sim's My results in two tabs has one name and one answer", async ({ page, context }) => {

@@ -3,7 +3,7 @@
 
 import { attempt } from './attempt.mjs';
 import { predatesErasure } from './browser-storage';
-import { hasUnsavedWork, holder, unsavedWork, WORK_EVENT } from './storage';
+import { hasUnsavedWork, holder, OWN_WORK_EVENT, unsavedWork, WORK_EVENT } from './storage';
 
 declare global {
   interface Window {
@@ -38,10 +38,18 @@ export function carryUnsavedWork(): void {
   unpack();
 }
 
+/** For a page that students leave with Back. In a frame, Chromium then reads the name before it tells the page. */
+export function carryUnsavedWorkBack(): void {
+  carryUnsavedWork();
+  if (holder !== window || parent === window) return;
+  for (const type of ['pageshow', OWN_WORK_EVENT]) addEventListener(type, pack);
+  pack();
+}
+
 function pack(): void {
-  if (!hasUnsavedWork() || predatesErasure()) return;
   const name = readPacked()?.name ?? window.name;
-  window.name = PREFIX + JSON.stringify({ name, work: unsavedWork() });
+  const hasWork = hasUnsavedWork() && !predatesErasure();
+  window.name = hasWork ? PREFIX + JSON.stringify({ name, work: unsavedWork() }) : name;
 }
 
 /** Also restores the name, which may be the target of the host page's links. */

@@ -1,7 +1,7 @@
 // The results page's script. It lists one assignment, or all of this browser's work, ready to print or to copy as text.
 
 import { assignmentIdIn, fragmentFor, readAssignments } from '../common/assignments';
-import { carryUnsavedWork } from '../common/carry-work';
+import { carryUnsavedWorkBack } from '../common/carry-work';
 import { contentChanged, element, requireElement, setHidden } from '../common/element';
 import { watchProgress } from '../common/played';
 import { restartOnErasure } from '../common/restart';
@@ -19,7 +19,7 @@ import { showAllWork, showSubmission } from './results-view';
 window.microsimWords = { all: JSON.parse(requireElement('#words').textContent!), tables: {}, problems: [] };
 
 restartOnErasure();
-carryUnsavedWork();
+carryUnsavedWorkBack();
 shareWork();
 startChecker();
 

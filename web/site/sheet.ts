@@ -1,10 +1,10 @@
 // The worksheet's script. It spells out the sim's URL so that it is usable on paper, and adds a Print button.
 
-import { carryUnsavedWork } from '../common/carry-work';
+import { carryUnsavedWorkBack } from '../common/carry-work';
 import { element } from '../common/element';
 import { say } from './say';
 
-carryUnsavedWork();
+carryUnsavedWorkBack();
 
 const link = document.querySelector<HTMLAnchorElement>('.where a')!;
 if (link.protocol.startsWith('http')) link.textContent = link.href;
