@@ -9,7 +9,7 @@ import site from '../../shell-html/texts.json';
 import type * as Code from '../../web/page/results/code';
 import report from '../../web/page/results/results.texts.json';
 import { EMAILS } from '../site/mail.mjs';
-import { button } from './sim';
+import { checkHandIns as check } from './hand-ins';
 import { ROOT } from './site';
 
 // Playwright loads a spec with require(), which in Node.js 18 can't load this module's Base32 library.
@@ -23,14 +23,6 @@ const { writeCode } = new Function(`${outputFiles[0]!.text}; return code;`)() as
 
 const recorded = (name: string) => readFileSync(join(ROOT, `tests/released/0.8.0/hand-ins/${name}.txt`), 'utf8');
 const statuses = (page: Page) => page.locator('#checked li').evaluateAll((rows) => rows.map((row) => row.className));
-
-async function check(page: Page, text: string): Promise<void> {
-  await page
-    .getByLabel(site['check.paste'])
-    .evaluate((box: HTMLTextAreaElement, text) => void (box.value = text), text);
-  await button(page, site['check.button']).click();
-  await page.locator('#checked[aria-busy=false]').waitFor({ state: 'attached' });
-}
 
 test.beforeEach(async ({ page }) => {
   await page.goto('/sims/shared/results.html');
@@ -52,9 +44,9 @@ test('hand-ins get their verdicts from this copy alone, and their text stays tex
     [wrapped, recorded('en').replace('n=7@', 'n=5@'), recorded('zh').replace(/,w=4@\S*/, '')].join('\n'),
   );
   await expect(page.locator('#checked li:first-child')).toHaveClass([
-    'solved',
-    'solved',
     'by_hand',
+    'solved',
+    'solved',
     'solved',
     'damaged',
     'solved',
@@ -87,11 +79,11 @@ test('a code survives an export, and what is damaged or unclear gets no grade', 
   await expect(handIns.first().locator('.solved')).toHaveCount(3);
   await expect(handIns.first().locator('.unanswered').first()).toHaveText(report.results_unanswered);
   await expect(handIns.locator('.unsaved strong')).toHaveText([
-    site['check.script.damaged'],
     site['check.script.by_hand'],
+    site['check.script.damaged'],
   ]);
-  await expect(handIns.nth(2).locator('li')).toHaveClass(['by_hand', 'by_hand', 'by_hand']);
-  await expect(handIns.nth(2).getByText('With seven replicas')).toBeVisible();
+  await expect(handIns.nth(1).locator('li')).toHaveClass(['by_hand', 'by_hand', 'by_hand']);
+  await expect(handIns.nth(1).getByText('With seven replicas')).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
@@ -131,7 +123,7 @@ test('a renamed copy shows both names, and a code over the limit names it', asyn
   const large = writeCode({ name: 'a'.repeat(1_000_000), date: '', sims: [], passages: [] });
   await check(page, `${coded.replace('Ada Lovelace', 'Bob')}\n${large}`);
   const handIns = page.locator('#checked article');
-  await expect(handIns.first().locator('h2 bdi')).toHaveText('Bob');
+  await expect(handIns.first().locator('h3 bdi')).toHaveText('Bob');
   await expect(handIns.first().locator('.unsaved').first()).toContainText('Ada Lovelace');
   await expect(handIns.last().locator('.unsaved')).toContainText('1,000,000');
 });
@@ -147,7 +139,7 @@ test('“Copied” goes away when the name changes', async ({ page }) => {
 test('the worker can judge every sim', async ({ page }) => {
   const text = recorded('every-puzzle');
   await check(page, text);
-  await expect(page.locator('#checked .solved')).toHaveCount(text.match(/http/g)!.length);
+  await expect(page.locator('#checked li.solved')).toHaveCount(text.match(/http/g)!.length);
 });
 
 test('a replay that several students hand in is judged once, and each gets its verdict', async ({ page }) => {
@@ -209,4 +201,15 @@ test("a sim that doesn't load leaves only its own puzzles unchecked", async ({ p
   await context.route(/quorum-calculator.*wasm/, (route) => route.fulfill({ status: 404 }));
   await check(page, recorded('en'));
   expect((await statuses(page)).slice(0, 4)).toEqual(['unchecked', 'unchecked', 'unsolved', 'solved']);
+});
+
+test('a large paste stays out of the text box, and is checked with whatever is typed around it', async ({ page }) => {
+  const box = page.getByLabel(site['check.paste']);
+  await box.fill(`${recorded('de')}\n`);
+  await page.keyboard.insertText(
+    Array.from({ length: 50 }, (_, i) => recorded('en').replace('Ada', `${i}`)).join('\n'),
+  );
+  expect((await box.inputValue()).slice(recorded('de').length)).toMatch(/^\n\[.{10,50}\]\n$/);
+  await page.locator('#check .primary').click();
+  await expect(page.locator('.gradebook tbody tr')).toHaveCount(51);
 });

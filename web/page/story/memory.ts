@@ -15,7 +15,6 @@ import { storyOf } from '../../common/read-engine';
 import { twinSuffix } from '../../common/twins';
 import { hostQuery } from '../../common/url';
 import type { Engine, Goals, StoryState } from '../../module/engine';
-import { embedded } from '../../common/host-page';
 import type { Parameters } from '../api/parameters';
 import { restoreProgress } from '../guide/progress';
 
@@ -70,7 +69,7 @@ export class StoryMemory {
       saveBookmark(`${key}&goal`, this.goals?.experiment?.isUnasked ? undefined : this.goals?.started);
     });
     // The engine can't forget an achievement, so a page that shows a cleared one starts over.
-    if (!isScored && !embedded)
+    if (!isScored)
       watchProgress(() => {
         if (clearedStamp() !== stamp && tasksOf(this.previous).some(({ done, solved }) => done || solved))
           location.reload();

@@ -5,6 +5,7 @@ import { type Code, findCodes } from './codes';
 import { cutText, hasResults } from './cut';
 import { findOwnText } from './own-text';
 import { readFrame } from './parse';
+import { pause } from './pause';
 import type { Patterns } from './phrases';
 import { lettersOf } from './sift';
 
@@ -27,31 +28,39 @@ export async function pairUp(text: string, patterns: Patterns, budget: { bytes: 
   let position = 0;
   let previous: Code | undefined;
   for (const code of await findCodes(text, budget)) {
+    await pause();
     const before = text.slice(position, code.start);
     const isSameCode = code.lacks === 'start' && previous?.lacks === 'end';
-    const rest = isSameCode ? withoutCodes(before, patterns) : [];
+    const rest = isSameCode ? await withoutCodes(before, patterns) : [];
     if (isSameCode && rest.every((item) => typeof item === 'string')) groups.push(rest);
-    else groups.push(upToCode(before, code, patterns));
+    else groups.push(await upToCode(before, code, patterns));
     position = code.end;
     previous = code;
   }
-  return [...groups.flat(), ...withoutCodes(text.slice(position), patterns)];
+  return [...groups.flat(), ...(await withoutCodes(text.slice(position), patterns))];
 }
 
-const withoutCodes = (text: string, patterns: Patterns): Item[] =>
-  cutText(text, patterns).map((piece) => (piece.isHandIn ? { text: piece.text } : piece.text));
+async function withoutCodes(text: string, patterns: Patterns): Promise<Item[]> {
+  const items: Item[] = [];
+  await pause();
+  for (const piece of cutText(text, patterns)) {
+    items.push(piece.isHandIn ? { text: piece.text } : piece.text);
+    await pause();
+  }
+  return items;
+}
 
-function upToCode(before: string, code: Code, patterns: Patterns): Item[] {
+async function upToCode(before: string, code: Code, patterns: Patterns): Promise<Item[]> {
   const { contents } = code;
   // An unchanged text is found by its own words, so it may be in any language and from any release.
   const own = typeof contents !== 'string' && findOwnText(before, contents);
   if (own && !hasResults(before.slice(own.end), patterns)) {
     const end = own.end + /^\\?[.。]?/.exec(before.slice(own.end))![0].length;
     const pair = { text: before.slice(own.start, end), code, inside: before.slice(end), linkNotes: own.linkNotes };
-    return [...withoutCodes(before.slice(0, own.start), patterns), pair];
+    return [...(await withoutCodes(before.slice(0, own.start), patterns)), pair];
   }
 
-  const items = withoutCodes(before, patterns);
+  const items = await withoutCodes(before, patterns);
   const index = items.map((item) => typeof item).lastIndexOf('object');
   const last = items[index] as Pair | undefined;
   const alone = { text: '', code };
@@ -76,10 +85,12 @@ function isEditOf(text: string, contents: Contents, announcesCode: boolean, patt
   if (isOtherName && !announcesCode) return false;
 
   // Two students may well make the same moves, but they don't write the same sentences.
-  const answers = [...(contents.pages ?? []), ...contents.sims].flatMap((each) =>
-    each.answers.map(({ answer }) => lettersOf(answer)),
-  );
-  const phrases = answers.flatMap((answer) => answer.match(/.{12}/gu) ?? []);
+  const tasks = contents.assignment?.tasks ?? [];
+  const answers = [
+    ...[...(contents.pages ?? []), ...contents.sims].flatMap((each) => each.answers),
+    ...tasks.filter((task) => task.kind === 'question'),
+  ];
+  const phrases = answers.flatMap(({ answer }) => lettersOf(answer).match(/.{12}/gu) ?? []);
   if (phrases.filter((phrase) => letters.includes(phrase)).length > phrases.length / 2) return true;
 
   const isOlderRelease = hasFooter && !announcesCode;
