@@ -244,6 +244,9 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
   /// The time since the node lost contact with its leader; 0 if it is in contact, leads or is down.
   Time silence(NodeId node) const;
   std::optional<Timeout> timeout(NodeId node) const;
+  /// Ends a replica's wait for a heartbeat, so that it tries to take over now, even if it can't win.
+  /// Returns false if the node is down, leads, hears a leader, or awaits answers or a power cut.
+  bool time_out(NodeId node);
   /// Whether a node has timed out and is still waiting for votes, answers or a power cut.
   bool electing() const;
 

@@ -34,6 +34,18 @@ std::optional<LogCluster::Timeout> LogCluster::timeout(NodeId node) const {
   return Timeout{self.timeout_begun_at, self.due[silence_timer]};
 }
 
+bool LogCluster::time_out(NodeId node) {
+  check(node);
+  notice_links();
+  Node& self = nodes_[node];
+  const bool is_taking_over = self.due[answer_timer] != never || self.due[fence_timer] != never;
+  if (self.silent_since == never || is_taking_over) return false;
+  self.due[silence_timer] = never;
+  suspect(node);
+  react();
+  return true;
+}
+
 bool LogCluster::electing() const {
   bool has_candidate = false;
   for (const Node& node : nodes_) {

@@ -206,6 +206,11 @@ void MultiLeader::answer_what_is_safe(NodeId leader) {
     std::size_t holders = 0;
     for (const Peer& peer : self.peers) holders += includes(peer.has, next->clock);
     if (holders < options_.acks) break;
+    const auto lacks_it = [&](NodeId other) {
+      return other != leader && !includes(self.peers[other].has, next->clock);
+    };
+    if (options_.waits_for_leaders && std::any_of(leaders().begin(), leaders().end(), lacks_it))
+      break;
     const std::uint32_t write = next->write;
     const NodeId to = requests_[write - 1].client;
     self.owes_answer[write] = false;
@@ -294,8 +299,13 @@ Figures MultiLeader::law(NodeId taker) const {
     had_after.push_back(there + copied);
     trips.push_back(way(taker, node) + way(node, taker));
   }
+  Time wait = 0;
+  for (const NodeId leader : leaders()) {
+    if (options_.waits_for_leaders) wait = std::max(wait, trips[leader]);
+  }
   stable_sort(trips);
-  return figures_by_law(had_after, there + trips[options_.acks] + way(taker, client()));
+  wait = std::max(wait, trips[options_.acks]);
+  return figures_by_law(had_after, there + wait + way(taker, client()));
 }
 
 void MultiLeader::receive(NodeId from, NodeId to, const MultiLeaderMessage& message) {
@@ -350,7 +360,7 @@ void MultiLeader::timer(NodeId node, std::uint64_t token) {
 }
 
 bool MultiLeader::serves(NodeId leader, NodeId peer) const {
-  const bool is_waiting = !nodes_[leader].unanswered.empty();
+  const bool is_waiting = options_.acks > 0 && !nodes_[leader].unanswered.empty();
   return peer != leader && (leads(peer) || leader_of(peer) == leader || is_waiting);
 }
 

@@ -20,7 +20,8 @@
 // tie goes to the higher leader. Nodes with the same writes have the same value and siblings.
 //
 // By default a leader answers at once. With `acks`, it sends a write to every node itself and waits
-// for that many. With `redirect_after`, a client whose leader is down turns to the next live one,
+// for that many. With `waits_for_leaders`, it waits for every other leader, even one that is down.
+// With `redirect_after`, a client whose leader is down turns to the next live one,
 // so there is no failover to wait for. A crashed leader's followers fall behind until it restarts.
 //
 // Two leaders may then accept the same write. It is still one write: it counts once, has no conflict
@@ -61,6 +62,7 @@ struct MultiLeaderOptions {
   /// skips a leader that is already down at once. No write counts twice. With `never`, a client sends each write once.
   Time redirect_after = simulation::never;
   std::size_t clients = 1;
+  bool waits_for_leaders = false;  ///< whether all leaders must have a write before one answers
 };
 
 struct MultiLeaderMessage {

@@ -91,9 +91,16 @@ test('a student hands in moves and written answers as one text, and a teacher re
   await expect(page.getByLabel(report.results_answer).first()).toHaveValue(answer);
 
   await page.getByRole('link', { name: site['results.title'] }).click();
+<<<<<<< ours
   await expect(page.locator('#tasks li')).toHaveClass(['open', 'open', 'done', 'open', 'done', 'open', 'open', 'done']);
   expect(await page.locator('#tasks .done dd').allInnerTexts()).toEqual([answer, 'Last']);
   await expect(page.locator('#tasks dt').first()).toHaveText(/^3\. .*“Survive three crashes”.*fewer replicas\?$/);
+=======
+  await expect(row(page).locator('td').nth(1)).toHaveText('1 of 3');
+  await expect(row(page)).toHaveCount(1);
+  expect(await page.locator('#answers dd').allInnerTexts()).toEqual([answer, 'Last']);
+  await expect(page.locator('#answers dt').first()).toHaveText(/^3\. .*“Fool the guarantee”.*stale read\?$/);
+>>>>>>> theirs
   await expect(page.getByText(report.results_practice)).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await copy(page);
@@ -102,7 +109,7 @@ test('a student hands in moves and written answers as one text, and a teacher re
   const text = await copy(page);
   await expect(page.locator('#copied')).toHaveText(report.results_copied);
   const url = (await replays(page).getAttribute('href'))!;
-  for (const part of ['Ada <L>', `: ${url}\n`, `replicas?\n> ${answer.replace('\n', '\n> ')}\n`, report.results_practice]) expect(text).toContain(part);
+  for (const part of ['Ada <L>', `: ${url}\n`, `stale read?\n> ${answer.replace('\n', '\n> ')}\n`, report.results_practice]) expect(text).toContain(part);
 
   const teacher = await browser.newPage();
   await teacher.goto(url);
@@ -266,12 +273,10 @@ test('a puzzle that was solved in another browser looks solved on a scored page,
 
 test('the student page leaves out the Why of the puzzle that it asks about', async ({ page }) => {
   await page.goto(STUDENTS);
-  const query = '?task=survive&renderer=none';
-  await page.locator('a[href$="task=survive"]').evaluate((link: HTMLAnchorElement, query) => (link.search = query), query);
+  const query = '?task=resize&renderer=none';
+  await page.locator('a[href$="task=resize"]').evaluate((link: HTMLAnchorElement, query) => (link.search = query), query);
   const solve = async (sim: Page | Frame) => {
-    await sim.evaluate(() => Object.entries({ n: 7, w: 4, r: 4 }).forEach(([id, value]) => microsim.set(id, value)));
-    await sim.getByRole('button', { name: texts.story_attack }).click();
-    await advance(sim, 60);
+    await solveResize(sim);
     await expect(verdict(sim)).toHaveText(texts.story_solved);
     return sim.locator('.why').isVisible();
   };

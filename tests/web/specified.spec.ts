@@ -121,7 +121,7 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
       return [
         !isSettled && sentence(ring.leaves, { node: left }),
         count ? sentence(ring.all_left, { count, node: left, heir: labelIn(state, moved[0]!.to) }) : sentence(ring.none_left, { node: left, all }),
-        nodes.length === 4 && sentence(ring.at_minimum),
+        sentence(ring.picked_at_random, { first: 'A', last: 'D' }),
       ];
     }
     return [

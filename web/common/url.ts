@@ -25,8 +25,11 @@ export const isTooLong = ({ search, hash }: { search: string; hash: string }): b
  */
 const TRAILING_PUNCTUATION = /$(?<=((?:%(?:[012].|3[A-F]|[46]0|[57][B-F]|[89A-F].)|[\W_])*))/i;
 
+/** A list of names can end with a letter outside ASCII. Dropping it would rename "café" in silence. */
+const ENDS_WITH_NAME = /^\w+-names=.*%[89AB][\dA-F]$/i;
+
 const withoutTrailingPunctuation = (text: string): string =>
-  text.slice(0, text.length - (TRAILING_PUNCTUATION.exec(text)?.[1]?.length ?? 0));
+  ENDS_WITH_NAME.test(text) ? text : text.slice(0, text.length - (TRAILING_PUNCTUATION.exec(text)?.[1]?.length ?? 0));
 
 /** The parameters from a URL's query and fragment, repaired and joined into one query string. A URL that isTooLong() has none. */
 export function repairedQuery({ search, hash }: { search: string; hash: string }): string {

@@ -69,6 +69,11 @@ std::optional<Error> check_choice(const Control& control, const Value& value) {
                                      [&](const Option& option) { return option.id == *chosen; });
   // A choice can also take text that it has no option for, such as a schedule of faults.
   if (is_option || (control.value_for_id && control.value_for_id(*chosen))) return std::nullopt;
+  if (control.problem_with_text) {
+    const std::string problem = control.problem_with_text(*chosen);
+    if (problem.empty()) return std::nullopt;
+    return Error{Kind::range, labeled(in_quotes(control.id), problem), {}};
+  }
   return validation_error(Kind::range, control, stage_texts::takes_name, in_quotes(*chosen),
                           list_option_ids(options));
 }
@@ -204,6 +209,14 @@ void Controls::place(ControlPlace place, std::size_t from) {
 void Controls::place(ControlPlace place, std::string_view id) {
   for (Control& control : controls_) {
     if (control.id == id) control.place = place;
+  }
+}
+
+void Controls::relabel(std::string_view id, std::string_view label) {
+  for (Control& control : controls_) {
+    if (control.id != id) continue;
+    control.label = label;
+    return;
   }
 }
 

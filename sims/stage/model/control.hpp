@@ -127,6 +127,10 @@ struct Control {
   Callback<std::string_view(double)> id_for_value;
   Callback<std::optional<double>(std::string_view)> value_for_id;
 
+  /// Lets a choice take an author's own text besides its options, of which the first stands for no text.
+  /// Returns what is wrong with the text, or nothing. Links leave the control out while it has no text.
+  Callback<std::string(std::string_view)> problem_with_text;
+
   bool is_enabled() const { return !enabled || enabled(); }
   /// Why the control is disabled. Empty if it is enabled or gives no reason.
   std::string_view reason() const { return why && !is_enabled() ? why() : ""; }
@@ -227,6 +231,9 @@ class Controls {
   /// Changes where controls appear: all those from index `from` on, or the one with `id`.
   void place(ControlPlace place, std::size_t from);
   void place(ControlPlace place, std::string_view id);
+
+  /// For a label that has a name in it which can change.
+  void relabel(std::string_view id, std::string_view label);
 
   const std::vector<Control>& all() const { return controls_; }
   const Control* find(std::string_view id) const;

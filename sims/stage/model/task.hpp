@@ -139,6 +139,8 @@ struct Task {
   ModelFunction<Status, const Attempt&> goal;
   /// What "Do it for me" or "Show a solution" plays. In a puzzle with an attack, it makes the design.
   std::string_view solution;
+  /// Returns the rest of the solution, if that depends on the author's example.
+  ModelFunction<std::string> solution_ending{};
 
   // Only for puzzles.
 

@@ -110,6 +110,7 @@ std::string decoded(std::string_view text) {
 }
 
 std::string query_parameter(const Control& control, const Value& value) {
+  if (control.problem_with_text && value == Value{control.options.front().id}) return {};
   return phrase({control.id, "=", encoded(text_of(control.to_link_value(value))), "&"});
 }
 

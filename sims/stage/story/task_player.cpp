@@ -243,7 +243,8 @@ void TaskPlayer::show_solution() {
   state_.is_own = true;
   state_.is_shown = story_->is_scored(index_);
   if (state_.is_shown) record_.add(task().texts.id, StoryRecord::Flag::shown);
-  perform(task().solution);
+  const auto& ending = task().solution_ending;
+  perform(phrase({task().solution, ending ? " " + ending(timeline_.model()) : ""}));
 }
 
 void TaskPlayer::attack() {

@@ -364,3 +364,17 @@ TEST_CASE("A cluster with a log refuses invalid options", "[replication]") {
   CHECK_THROWS_AS(story.value(3), std::out_of_range);
   CHECK_THROWS_AS(story.role(3), std::out_of_range);
 }
+
+TEST_CASE("Only a replica that hears no leader can be timed out early", "[replication]") {
+  for (const Promotion rule :
+       {Promotion::timeout_only, Promotion::majority, Promotion::bully, Promotion::fencing}) {
+    LogCluster early({.promotion = rule}, Generator{1});
+    CHECK_FALSE(early.time_out(2));
+    early.partition({{0}, {1, 2}});
+    CHECK_FALSE(early.time_out(0));
+    CHECK(early.time_out(2));
+    early.advance_to(distributed::simulation::seconds(3));
+    CHECK(early.elected() == 2U);
+    CHECK_THROWS_AS(early.time_out(3), std::out_of_range);
+  }
+}

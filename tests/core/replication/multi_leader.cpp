@@ -377,6 +377,23 @@ TEST_CASE("A redirected write that was overwritten doesn't come back", "[replica
   CHECK(cluster.conflicts().empty());
 }
 
+TEST_CASE("Leaders that wait for each other take a round trip more, and block while one is down",
+          "[replication]") {
+  MultiLeader cluster({.waits_for_leaders = true}, Generator{1});
+  cluster.write(1);
+  cluster.advance_to(seconds(1));
+  CHECK(cluster.writes()[0].latency() == milliseconds(2 * 5 + 2 * 80));
+  CHECK(cluster.figures()->latency_ms == cluster.law(0).latency_ms);
+  CHECK(cluster.figures()->everywhere_ms == cluster.law(0).everywhere_ms);
+  cluster.crash(2);
+  cluster.write(2);
+  cluster.advance_to(seconds(10));
+  CHECK_FALSE(cluster.writes()[1].confirmed);
+  cluster.restart(2);
+  cluster.advance_to(seconds(20));
+  CHECK(cluster.writes()[1].confirmed);
+}
+
 TEST_CASE("Leaders resume as soon as a link is restored", "[replication]") {
   MultiLeader cluster({.nodes = 2, .leaders = {0}}, Generator{1});
   cluster.network().cut(0, 1);
