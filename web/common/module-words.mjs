@@ -11,6 +11,16 @@ export const moduleEntries = (shared, own) => [
   ...Object.entries(own),
 ];
 
+/** What follows a task's id in the keys of its sentences (sims/stage/text/task_texts.hpp). */
+const TASK_SUFFIX = /_(title|setup|task|result|why_question|why|question|(answer|explanation|hint)_\d)$/;
+
+/**
+ * Whether no scene draws this entry of moduleEntries(), because it belongs to the story or the glossary.
+ * @type {(key: string, own: Record<string, string>) => boolean}
+ */
+export const isOnlyInHtml = (key, own) =>
+  /^(@|term\.)/.test(key) || (TASK_SUFFIX.test(key) && key.replace(TASK_SUFFIX, '_setup') in own);
+
 /**
  * Serializes entries for the engine's `useTexts`.
  * @param {string[][]} entries

@@ -26,6 +26,13 @@
   const { signal } = lifetime;
   addEventListener('pagehide', ({ persisted }) => persisted || lifetime.abort());
 
+  // A lesson's embed code has a placeholder for the book's URL if mkdocs.yml had none when the sims were copied.
+  for (const code of host.document.querySelectorAll('pre')) {
+    const texts = host.document.createTreeWalker(code, NodeFilter.SHOW_TEXT);
+    for (let text = texts.nextNode(); text; text = texts.nextNode())
+      text.nodeValue = text.nodeValue?.replaceAll('https://YOUR-SITE/', new URL('../../', location.href).href) ?? '';
+  }
+
   /** The heading right above the sim, or above the folded specification that precedes it. */
   const findHeading = () => {
     const sim = /** @type {ShadowRoot} */ (frame.getRootNode()).host ?? frame;

@@ -6,7 +6,7 @@ import { missingFile } from '../common/missing-file';
 import { LoadingError } from './diagnosis';
 import type { Engine, EngineFactory } from './engine';
 import { meta } from './meta';
-import { fetchFont, fetchModule, fontUrl } from './module';
+import { downloadFont, downloadModule, fetchFont, fetchModule, fontUrl } from './module';
 
 /** Defined by Emscripten's script, which the page loads before this one. */
 declare const createMicroSims: EngineFactory<{ onChanged?: () => void; surface?: () => Surface }>;
@@ -58,8 +58,9 @@ function instantiate(module: WebAssembly.Module, onChanged: () => void, surface:
   });
 }
 
+/** Like compileModule(), it tries twice, because a cache may have held a bad copy. */
 async function loadFont(): Promise<Uint8Array> {
-  const bytes = inlinedFile('scene-font')?.arrayBuffer() ?? fetchFont();
+  const bytes = inlinedFile('scene-font')?.arrayBuffer() ?? fetchFont().catch(() => downloadFont('reload'));
   try {
     return new Uint8Array(await bytes);
   } catch {
@@ -70,19 +71,16 @@ async function loadFont(): Promise<Uint8Array> {
 async function compileModule(): Promise<WebAssembly.Module> {
   const inlined = inlinedFile('sim.wasm');
   if (inlined) return WebAssembly.compile(await inlined.arrayBuffer());
-  const url = absolute(meta('microsim-module'));
-  // A cache may have held a bad copy, and streaming compilation fails if the server sends the wrong MIME type.
-  const fetchAgain = async () => WebAssembly.compile(await (await fetch(url, { cache: 'reload' })).arrayBuffer());
   return fetchModule()
-    .catch(fetchAgain)
-    .catch(() => Promise.reject(missingFile(url)));
+    .catch(() => downloadModule('reload'))
+    .catch(() => Promise.reject(missingFile(absolute(meta('microsim-module')))));
 }
 
 /**
- * Loads the sim whose page is at `pageUrl` and passes it to `use`, all before the browser's next task, because a page
- * that is being printed can't wait. Returns false if that sim needs another script than this page has.
+ * Loads the sim whose page is at `pageUrl` and passes it and that page to `use`, all before the browser's next task,
+ * because a page that is being printed can't wait. Returns false if that sim needs another script than this page has.
  */
-export function loadOtherEngine(pageUrl: URL, use: (engine: Engine) => void): boolean {
+export function loadOtherEngine(pageUrl: URL, use: (engine: Engine, page: Document) => void): boolean {
   const html = new TextDecoder().decode(fetchSync(pageUrl.href));
   const page = new DOMParser().parseFromString(html, 'text/html');
   if (scriptOf(page) !== scriptOf(document)) return false;
@@ -95,7 +93,7 @@ export function loadOtherEngine(pageUrl: URL, use: (engine: Engine) => void): bo
     },
     onRuntimeInitialized() {
       this.setFont(font);
-      use(this);
+      use(this, page);
     },
   });
   return true;

@@ -51,14 +51,15 @@ export async function showFailure(error: Error & { url?: string }, api: MicroSim
   console.error(error);
   const failure = error instanceof LoadingError ? error : await diagnose(error.url);
   const { key } = failure;
+  // The HTML has this link only if the offline page was shipped. The browser's Save Page command changes its URL.
+  const hasOfflinePage = document.querySelector('.still a[href="offline.html"]');
+  const href = `offline.html${location.search}${location.hash}`;
+  if (key === 'no_origin' && location.protocol === 'file:' && hasOfflinePage) return location.replace(href);
   const mayBeCached = ['updated', 'no_file', 'web_page', 'bad_file'].includes(key);
   if (mayBeCached && retryLoad()) return;
   const [summary] = await Promise.all([simSummary(), loadTable('shared')]);
 
-  // The HTML has this link only if the offline page was shipped.
-  const isOfflineBetter =
-    document.querySelector('.still a') && !['no_wasm', 'no_start', 'policy', 'no_network'].includes(key);
-  const href = `offline.html${location.search}${location.hash}`;
+  const isOfflineBetter = hasOfflinePage && !['no_wasm', 'no_start', 'policy', 'no_network'].includes(key);
   const remedy = isOfflineBetter ? element('a', { href, className: 'plain' }, say('offline')) : reloadButton();
   const cause = element(
     'div',

@@ -1,6 +1,7 @@
 // Runs a sim's WebAssembly module under Node.js, without a window. The "engine" is the module's JavaScript API, declared
 // in the type Engine in web/module.
 
+import { startModule } from '../../common/start-module.mjs';
 import { bytesOf, text } from '../common/files.mjs';
 import { installInterpreter } from './interpreter.mjs';
 
@@ -21,29 +22,9 @@ export const readModule = (buildFolder, id) => ({
 /** The scenes' font (cmake/fonts.cmake). @param {string} buildFolder */
 export const readFont = (buildFolder) => bytesOf(`${buildFolder}/fonts/inter.ttc`);
 
-/**
- * Runs Emscripten's script with stand-ins for a browser's globals, and returns its factory. It hides `process`, because a
- * build with assertions refuses to run if it detects Node.js.
- * @type {(script: string) => import('../../module/engine').EngineFactory}
- */
-function evaluateScript(script) {
-  const globals = { window: {}, document: {}, process: undefined };
-  // Recent versions of Emscripten look these up on globalThis.
-  globals.globalThis = new Proxy({}, { get: (_, name) => (name in globals ? globals[name] : globalThis[name]) });
-  return new Function(...Object.keys(globals), `${script}; return createMicroSims;`)(...Object.values(globals));
-}
-
 /** @type {(buildFolder: string, id: string) => Promise<Engine>} */
 export async function loadEngine(buildFolder, id) {
-  const { wasm, script } = readModule(buildFolder, id);
-  const module = await WebAssembly.compile(wasm);
-  const engine = await evaluateScript(script)({
-    instantiateWasm: (imports, done) => {
-      WebAssembly.instantiate(module, imports).then(done);
-      return {};
-    },
-  });
-  engine.setFont(readFont(buildFolder));
+  const engine = await startModule({ ...readModule(buildFolder, id), font: readFont(buildFolder) });
   if (engine.setProgram) await installInterpreter(engine);
   return engine;
 }

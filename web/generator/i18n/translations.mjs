@@ -8,7 +8,7 @@ import { splitAtBold } from '../../common/emphasis.mjs';
 const PLACEHOLDER = /\{(\w+)(\|[^{}]*)?\}/g;
 
 /** With `onlyShown`, skips placeholders such as {n|node|nodes}, which choose a plural form without showing the value. */
-const placeholderNames = (sentence, onlyShown) =>
+export const placeholderNames = (sentence, onlyShown) =>
   new Set([...sentence.matchAll(PLACEHOLDER)].filter(([, , forms]) => !(onlyShown && forms)).map(([, name]) => name));
 const linkTargets = (sentence) =>
   [...sentence.matchAll(/\]\(([^)]*)\)|href="([^"]*)"/g)]

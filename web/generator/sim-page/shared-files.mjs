@@ -108,7 +108,7 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, sims) {
   await Promise.all(bundles.map(async ([name, content]) => (files[name] = await content)));
 
   // Only our own pages refer to the files above, so their names carry a hash and browsers can cache them forever.
-  // People who embed a sim refer to the ones added below, so those keep their names.
+  // People who embed a sim refer to the ones added below, as do cached pages of earlier releases, so those keep their names.
   const names = Object.fromEntries(Object.entries(files).map(([name, content]) => [name, hashedName(name, content)]));
   const heights = Object.fromEntries(sims.map(({ id, height }) => [id, height]));
   const embeddingPageOptions = { minify: true, browsers: HOST_BROWSERS };
@@ -117,6 +117,7 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, sims) {
     ...Object.fromEntries(Object.entries(files).map(([name, content]) => [names[name], content])),
     ...Object.fromEntries(sims.map(({ scriptName, script }) => [scriptName, compiledEagerly(script)])),
     'embed.js': minify ? await withTerser(embed) : embed,
+    'refresh.js': await bundle('web/page/boot/refresh.ts', { minify }),
     'questions.js': await questionsScript(embeddingPageOptions),
     'anywidget.js':
       embed + (await bundle('web/package/anywidget.ts', { ...embeddingPageOptions, minify, format: 'esm' })),

@@ -15,6 +15,7 @@ import { measurePrintHeight } from '../images/pictures.mjs';
 import { glossaryHtml } from '../site/words.mjs';
 import { findNeighbors } from '../site/path.mjs';
 import { firstScreen } from './first-screen.mjs';
+import { findLimits } from './limits.mjs';
 import { licences } from './licences.mjs';
 import { writeModule } from './modules.mjs';
 import { writeSharedFiles } from './shared-files.mjs';
@@ -66,8 +67,12 @@ function describeSim(engine, id, quick) {
   // Expand each scenario's link, but keep the original as `short`, by which the page recognizes the scenario.
   for (const run of about.runs)
     Object.assign(run, { short: run.link, link: expandLink(engine, id, run.link, { play: !quick }) });
+  const limits = findLimits(engine, id);
   openLink(engine, id, '');
-  const controls = JSON.parse(engine.controls()).map(({ rect: _, ...control }) => control);
+  const controls = JSON.parse(engine.controls()).map(({ rect: _, ...control }) => ({
+    ...control,
+    limitedBy: limits.get(control.id),
+  }));
   const sim = { id, title: englishTable(id).title, version: json('package.json').version, controls, about };
   return { ...sim, ...firstScreen(engine, sim), printHeight: measurePrintHeight(engine, id) };
 }

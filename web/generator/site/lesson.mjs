@@ -24,7 +24,7 @@ const ANCHORS = { runs: 'famous-runs', parameters: 'parameters-of-the-address', 
 export function lessonMarkdown(sim, about) {
   const { id, title } = sim;
   const picture = `/sims/${id}/${id}.png`;
-  const frame = iframeHtml(sim, 'main.html', `frameborder="0" name="sim"${explainedAttribute(about)}`);
+  const frame = iframeHtml(sim, 'main.html', ` name="sim"${explainedAttribute(about)}`);
   return asTyped(`---
 title: ${JSON.stringify(title)}
 description: ${JSON.stringify(about.sentence)}
@@ -103,15 +103,15 @@ export function neighborLink({ id, title, question }, rel, page, locale) {
   return `<p><a rel="${rel}" href="../${id}/${page}">${label}</a><br>${escapeHtml(question)}</p>`;
 }
 
-/** By default it has no style attribute, because React throws on one that is a string, as in a Docusaurus page. */
-export const iframeHtml = ({ title, suggestedHeight }, url, appearance = 'frameborder="0"') =>
-  `<iframe class="microsim" src="${url}" title="${escapeHtml(title)}" height="${suggestedHeight + 2}px" width="100%" scrolling="no" allow="fullscreen" ${appearance}></iframe>`;
+/** It has no style attribute, because React throws on one that is a string, as in a Docusaurus page. */
+export const iframeHtml = ({ title, suggestedHeight }, url, attributes = '') =>
+  `<iframe class="microsim" src="${url}" title="${escapeHtml(title)}" height="${suggestedHeight + 2}px" width="100%" scrolling="no" allow="fullscreen" frameborder="0"${attributes}></iframe>`;
 
 /**
- * A sim can't see the theme of a page on another origin, and would follow the reader's system. Unlike theme=light in the
- * URL, this style still lets embed.js switch the theme.
+ * A sim can't see the theme of a page on another origin, and would follow the reader's system. So the code to copy has
+ * theme=light in its URL, and this attribute, which lets embed.js switch the theme anyway.
  */
-const CROSS_ORIGIN_STYLE = 'style="border: 0; color-scheme: light"';
+const FOLLOWS_PAGE = ' data-theme="auto"';
 
 function summaryLine(sim, about, locale) {
   const audience = about.gradeLevel.map((level) => locale.words[`lesson.audience.${level}`] ?? level);
@@ -322,13 +322,13 @@ const simsFolderUrl = () => `${publicUrl() ?? PLACEHOLDER_URL}sims/`;
 /** The code to copy for one way of embedding the sim, with a line on when to use it. */
 function embedSnippet(sim, locale, name, parameter, values) {
   const sims = simsFolderUrl();
-  const fragment = [name !== sim.view && parameter, !locale.isEnglish && `lang=${locale.tag}`]
+  const fragment = [name !== sim.view && parameter, !locale.isEnglish && `lang=${locale.tag}`, 'theme=light']
     .filter(Boolean)
     .join('&');
   return `${locale.markdown(`lesson.embed_${name}`, values)}
 
 \`\`\`html
-${iframeHtml(sim, `${sims}${sim.id}/main.html${fragment && `#${fragment}`}`, CROSS_ORIGIN_STYLE)}
+${iframeHtml(sim, `${sims}${sim.id}/main.html#${fragment}`, FOLLOWS_PAGE)}
 <script src="${sims}shared/embed.js" defer></script>
 \`\`\``;
 }

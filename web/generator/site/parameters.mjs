@@ -82,15 +82,16 @@ function parameterTables(controls, locale) {
   ].join('\n\n');
 }
 
-function describeValues({ kind, min, max, step, options }, locale) {
+function describeValues({ kind, min, max, step, options, limitedBy }, locale) {
   if (kind === 'button') return locale.markdown('controls.button');
-  if (options?.length === 0 || (kind === 'slider' && min === max)) return locale.markdown('controls.changing');
+  if (options?.length === 0 || limitedBy === 'several' || (kind === 'slider' && min === max))
+    return locale.markdown('controls.changing');
   if (kind === 'toggle') return codeList(['true', 'false']);
   if (kind === 'choice') return codeList(options);
   // Pass strings so that the numbers aren't localized. A URL uses "0.5" in every language.
   return locale.markdown(step === 1 ? 'controls.range' : 'controls.range_in_steps', {
     min: `${min}`,
-    max: `${max}`,
+    max: limitedBy ? codeList([limitedBy]) : `${max}`,
     step: `${step}`,
   });
 }

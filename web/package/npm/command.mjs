@@ -15,7 +15,7 @@ const [command, ...args] = process.argv.slice(2);
 if (!existsSync(source))
   fail('this package has no sims yet: npm did not run "prepare", which builds them from the sources');
 // Such a package also lacks the bundled libraries that this imports.
-const { copy, HELP: COPY_HELP, readRequest } = await import('./copy/command.mjs');
+const { HELP: COPY_HELP, runCopy } = await import('./copy/command.mjs');
 
 if (command === undefined || ['--help', '-h', 'help'].includes(command)) {
   console.log(`${COPY_HELP}\n\n${JUDGE_HELP}`);
@@ -31,9 +31,8 @@ if (command === undefined || ['--help', '-h', 'help'].includes(command)) {
   try {
     const { sims, languages } = readContents(source);
     const titles = Object.fromEntries(sims.map(({ id, title }) => [id, title]));
-    console.log(
-      copy(source, readRequest(args, { sims: Object.keys(titles), languages: Object.keys(languages), titles })),
-    );
+    const known = { sims: Object.keys(titles), languages: Object.keys(languages), titles };
+    console.log(await runCopy(args, known, () => source));
   } catch (error) {
     fail(error.message);
   }

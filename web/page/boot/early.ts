@@ -10,6 +10,7 @@ import { resolveTheme } from '../../common/host-theme';
 import { guardSliders } from '../input/sliders';
 import { markAsStoryAction } from '../story/story-action';
 import { applyAccent, parseAccent } from './accent';
+import { bookSettings } from './book';
 import { translateEarly } from './language';
 import type { Value } from '../../microsim';
 import type { View } from '../../module/engine';
@@ -65,13 +66,14 @@ export function initFirstScreen(): void {
   root.classList.toggle('bare', isFigure);
   root.classList.toggle('teaser', isTeaser);
   root.dataset.theme = resolveTheme(params.get('theme') ?? 'auto');
-  const accent = parseAccent(params.get('accent') ?? '');
+  const book = bookSettings();
+  const accent = parseAccent(params.get('accent') ?? '') ?? parseAccent(book.get('accent') ?? '');
   if (accent) applyAccent(accent);
   document.querySelector('.unstyled')?.remove();
   moveIntoMain();
   const page = requireElement('.page');
   for (const goals of page.querySelectorAll<HTMLElement>('.goals'))
-    setHidden(goals, parseBoolean(params.get('goals') ?? '') === false);
+    setHidden(goals, parseBoolean(params.get('goals') ?? book.get('goals') ?? '') === false);
   const has = (...names: string[]) => names.some((name) => params.has(name));
   const guided = params.get('guide') === 'own';
   const isStatusOnly = has('only') && !has('guide', 'score', 'task', 'figure');

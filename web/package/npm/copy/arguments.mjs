@@ -17,26 +17,32 @@ import { EXTRAS } from './select.mjs';
  * @property {string[]} extras
  * @property {string[]} add  sims, languages and extras
  * @property {string[]} remove  likewise
+ * @property {import('./defaults.mjs').Defaults} set
+ * @property {string[]} unset  keys of those
  * @property {string} [keysFolder]
  * @property {boolean} discardsEdits
  * @property {boolean} mayReplace
  * @property {boolean} mayDowngrade
  * @property {boolean} repeatsSnippets
+ * @property {boolean} listsTexts
  * @property {boolean} isDryRun
  */
 
-const LISTS = ['sims', 'languages', 'add', 'remove'];
-const SWITCHES = [...EXTRAS, 'replace', 'no-keep-edits', 'downgrade', 'iframes', 'dry-run'];
+const LISTS = ['sims', 'languages', 'add', 'remove', 'unset'];
+const SWITCHES = [...EXTRAS, 'replace', 'no-keep-edits', 'downgrade', 'iframes', 'texts', 'dry-run'];
 
 /** @type {import('node:util').ParseArgsConfig['options']} */
 const OPTIONS = Object.fromEntries([
-  ...[...LISTS, 'answer-keys'].map((name) => [name, { type: 'string' }]),
+  ...[...LISTS, 'set', 'answer-keys'].map((name) => [name, { type: 'string' }]),
   ...SWITCHES.map((name) => [name, { type: 'boolean' }]),
 ]);
 
-const USAGE = [...LISTS.map((name) => `${name}=NAME,NAME`), 'answer-keys=FOLDER', ...SWITCHES].map(
+const USAGE = [...LISTS.map((name) => `${name}=NAME,NAME`), 'set=NAME=VALUE', 'answer-keys=FOLDER', ...SWITCHES].map(
   (option) => `--${option}`,
 );
+
+/** The start of "NAME=VALUE" or "SIM/NAME=VALUE". */
+const SETTING = /^[\w/-]+=/;
 
 /**
  * Sorts the arguments into options and folders. The shell breaks the list "a, b" in two, so this joins it again.
@@ -55,9 +61,11 @@ function readArguments(args) {
       if (!Object.hasOwn(OPTIONS ?? {}, name) || (SWITCHES.includes(name) && value !== undefined))
         throw unknownName('option', args[token.index], USAGE);
       given.push({ name, value: value ?? '' });
-      openList = LISTS.includes(name) ? given.at(-1) : undefined;
+      openList = [...LISTS, 'set'].includes(name) ? given.at(-1) : undefined;
     } else if (token.kind === 'positional') {
-      if (openList && (/(^|,)$/.test(openList.value) || token.value.startsWith(','))) {
+      if (openList?.name === 'set' && SETTING.test(token.value)) {
+        openList.value += ` ${token.value}`;
+      } else if (openList && (/(^|,)$/.test(openList.value) || token.value.startsWith(','))) {
         openList.value += token.value;
       } else {
         folders.push(token.value);
@@ -80,6 +88,7 @@ export function parseArguments(args, known) {
   const keysFolder = valuesOf('answer-keys').at(-1);
   if (keysFolder !== undefined && /^(-|$)/.test(keysFolder))
     throw new Error('--answer-keys takes a folder, as in: --answer-keys=../keys');
+  const set = valuesOf('set').flatMap((settings) => readSettings(settings, known));
   if (!folders.length) throw new Error('copy takes one folder, as in: copy docs --sims=specified');
   if (folders.length > 1) {
     throw new Error(
@@ -101,13 +110,41 @@ export function parseArguments(args, known) {
     extras: EXTRAS.filter(has),
     add: list('add').flatMap(resolve('sim, language or extra', anything)),
     remove: list('remove').flatMap(resolve('sim, language or extra', anything)),
+    set: Object.fromEntries(set),
+    unset: list('unset').flatMap((keys) => keys.split(/\s+/).map((key) => readKey(key, known))),
     keysFolder: keysFolder?.replace(/^~(?=[/\\]|$)/, homedir), // the shell leaves a ~ after "=" alone
     discardsEdits: has('no-keep-edits'),
     mayReplace: has('replace'),
     mayDowngrade: has('downgrade'),
     repeatsSnippets: has('iframes'),
+    listsTexts: has('texts'),
     isDryRun: has('dry-run'),
   };
+}
+
+/**
+ * Reads settings that commas, spaces or a URL's "&" separate. A value may have commas too.
+ * @type {(settings: string, known: Known) => [key: string, value: string][]}
+ */
+function readSettings(settings, known) {
+  return settings
+    .replace(/^[#?\s]+|[,&\s]+$/g, '')
+    .split(/[,&;\s]+(?=[\w/-]+\s*=)/)
+    .map((setting) => {
+      const [, key, value] = /^([\w/-]+)\s*=\s*(.+)$/.exec(setting) ?? [];
+      if (!key)
+        throw new Error(`--set takes NAME=VALUE or SIM/NAME=VALUE, as in --set balance=1000, but got "${setting}"`);
+      return [readKey(key, known), value];
+    });
+}
+
+/** Reads "NAME" or "SIM/NAME". @type {(typed: string, known: Known) => string} */
+function readKey(typed, known) {
+  const [, id = 'all', name = ''] = /^(?:(.*)\/)?(.*)$/.exec(typed.toLowerCase()) ?? [];
+  const sims = ['all', ...known.sims];
+  const sim = findName(id, sims, known.titles);
+  if (!sim) throw unknownName('sim', id, sims);
+  return sim === 'all' ? name : `${sim}/${name}`;
 }
 
 /** @param {string} list */

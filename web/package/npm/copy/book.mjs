@@ -10,9 +10,12 @@ import { FromEnvironment, isMapping, parseSettings } from './settings.mjs';
  * @property {string} file
  * @property {string} docs
  * @property {string} [url]
- * @property {string} [root]  the path under which the book is served, such as "/book/", if that is always the same
+ * @property {string} [root]  the path under which the book is served, such as "/book/", if that is known and fixed
  * @property {Answer} hasDirectoryUrls  whether an iframe's URL in page.md is relative to page/
+ * @property {boolean} isForDisk  whether one of its editions is read without a server
  * @property {boolean} lacksAttrList
+ * @property {unknown} [scripts]  its extra_javascript, unless the settings couldn't be read
+ * @property {import('./settings.mjs').Parsed['lists']} lists
  * @property {unknown} [nav]  Without one, the book lists all of its pages.
  *
  * @typedef {boolean | { doubt: string }} Answer  yes, no, or the reason why we can't tell
@@ -31,6 +34,7 @@ export function readBook(folder) {
     .map(readBookFrom)
     .filter((other) => other.docs === book.docs);
   if (editions.some((other) => other.root !== book.root)) delete book.root;
+  book.isForDisk ||= editions.some((other) => other.isForDisk);
   const differing = editions.find((other) => other.hasDirectoryUrls !== book.hasDirectoryUrls);
   if (!differing || typeof book.hasDirectoryUrls !== 'boolean') return book;
   return { ...book, hasDirectoryUrls: { doubt: `it depends on whether you build with ${file} or ${differing.file}` } };
@@ -38,20 +42,23 @@ export function readBook(folder) {
 
 /** @type {(file: string) => Book} */
 function readBookFrom(file) {
-  const { settings, problem } = readSettings(file);
+  const { settings, lists, problem } = readSettings(file);
   const folder = dirname(file);
   const docs = join(folder, relative(folder, resolve(folder, `${currentValue(settings.docs_dir) || 'docs'}`)));
   const url = /https?:\/\/[^\s\]<>]+/.exec(currentValue(settings.site_url))?.[0].replace(/\/*$/, '/');
-  const found = { file, nav: settings.nav, docs, url };
+  const found = { file, nav: settings.nav, lists, docs, url };
   /** @param {string} why */
   const unsure = (why) => {
     const doubt = `it couldn't read all of ${file} (${why})`;
-    return { ...found, hasDirectoryUrls: { doubt }, lacksAttrList: false };
+    return { ...found, hasDirectoryUrls: { doubt }, isForDisk: false, lacksAttrList: false };
   };
   if (problem) return unsure(problem);
   try {
     const answer = hasDirectoryUrls(file, settings);
-    const book = { ...found, root: rootPath(settings, url, answer) };
+    // A book with neither a URL nor directory URLs is meant to be read from a disk too.
+    const isForDisk = isOffline(settings.plugins) !== false || (!url && answer === false);
+    const root = isForDisk ? undefined : rootPath(settings, url);
+    const book = { ...found, isForDisk, root, scripts: settings.extra_javascript ?? [] };
     // Zensical rewrites the URLs in raw HTML, so they are relative to the Markdown file. Its defaults include attr_list.
     if (file.endsWith('.toml')) return { ...book, hasDirectoryUrls: false, lacksAttrList: false };
     const extensions = namedEntries(settings.markdown_extensions);
@@ -65,17 +72,14 @@ function readBookFrom(file) {
   }
 }
 
-/** @type {(settings: Settings, url: string | undefined, hasDirectoryUrls: Answer) => string | undefined} */
-function rootPath(settings, url, hasDirectoryUrls) {
+/** A book without a URL could be published under any path. @type {(settings: Settings, url?: string) => string | undefined} */
+function rootPath(settings, url) {
   // With extra.version, each version of the book is published in a folder of its own.
   const mayMove = settings.INHERIT || settings.site_url instanceof FromEnvironment || settings.extra?.version?.provider;
   // With this setting, Zensical adds the book's path to an iframe's URL, whereas MkDocs doesn't.
   const { validation } = settings;
   const mayAddPath = (validation?.links?.absolute_links ?? validation?.absolute_links) === 'relative_to_docs';
-  if (mayMove || mayAddPath || isOffline(settings.plugins) !== false) return undefined;
-  if (url) return new URL(url).pathname;
-  // A book with neither a URL nor directory URLs is meant to be read from a disk.
-  return hasDirectoryUrls === true ? '/' : undefined;
+  return url && !mayMove && !mayAddPath ? new URL(url).pathname : undefined;
 }
 
 /** @param {any} setting */
@@ -96,13 +100,17 @@ function filesThatInherit(file) {
  * @type {(file: string, children?: string[]) => import('./settings.mjs').Parsed}
  */
 function readSettings(file, children = []) {
-  if (children.includes(resolve(file))) return { settings: {}, problem: `${file} inherits from itself` };
+  if (children.includes(resolve(file))) return { settings: {}, lists: {}, problem: `${file} inherits from itself` };
   const own = parseSettings(file);
   const { INHERIT: parent, ...settings } = own.settings;
   if (!parent) return own;
   const inherited = readSettings(resolve(dirname(file), `${currentValue(parent)}`), [...children, resolve(file)]);
   const INHERIT = parent instanceof FromEnvironment ? parent : inherited.settings.INHERIT;
-  return { settings: { ...merge(inherited.settings, settings), INHERIT }, problem: own.problem ?? inherited.problem };
+  return {
+    settings: { ...merge(inherited.settings, settings), INHERIT },
+    lists: { ...inherited.lists, ...own.lists },
+    problem: own.problem ?? inherited.problem,
+  };
 }
 
 /** As in MkDocs, mappings are merged, and anything else is replaced. @type {(parent: any, child: any) => any} */

@@ -18,6 +18,8 @@ import { isNewer, VERSION } from './version.mjs';
  * @property {Record<string, string>} hashes  The hash of each file as the command wrote it. During a run, it has the old
  *   and the new one, separated by a space. A record from 0.8.0 has none.
  * @property {import('./wording-targets.mjs').Target[]} [wording]
+ * @property {import('./defaults.mjs').Defaults} [settings]
+ * @property {string[]} [leftovers]  see cached-pages.mjs
  * @property {string[]} [reported]  what the command has told the author (report.mjs), from format 3 on
  */
 
@@ -43,11 +45,21 @@ export const hashesOf = (files) => Object.fromEntries([...files].map(([path, con
 export const isOurs = (target, path, record) =>
   Boolean(record?.hashes[path]?.includes(hashOf(readFileSync(join(target, path)))));
 
-/** @type {(copy: Pick<Copy, 'choices' | 'wording' | 'reported'>, hashes: Record<string, string | undefined>) => string} */
-export function recordOf({ choices, wording = [], reported }, hashes) {
+/** @type {(copy: Pick<Copy, 'choices' | 'settings' | 'wording' | 'leftovers' | 'reported'>, hashes: Record<string, string | undefined>) => string} */
+export function recordOf({ choices, settings, wording = [], leftovers, reported }, hashes) {
   const files = Object.keys(hashes).sort();
   const sorted = Object.fromEntries(files.map((path) => [path, hashes[path]]));
-  const record = { format: FORMAT, version: VERSION, choices, files, hashes: sorted, wording, reported };
+  const record = {
+    format: FORMAT,
+    version: VERSION,
+    choices,
+    settings,
+    files,
+    hashes: sorted,
+    wording,
+    leftovers,
+    reported,
+  };
   return `${JSON.stringify(record, null, 1)}\n`;
 }
 
@@ -57,7 +69,8 @@ export function readRecord(target, known) {
   if (!existsSync(file)) return undefined;
   try {
     const { text } = decodeText(readLimited(file, MAX_MEGABYTES));
-    const { format = 1, version, choices, files, hashes = {}, wording, reported } = Object(parseJson(text));
+    const record = Object(parseJson(text));
+    const { format = 1, version, choices, settings = {}, files, hashes = {}, wording, leftovers, reported } = record;
     if (version !== undefined && !/^\d+\.\d+\.\d+/.test(version))
       throw new Error(`${JSON.stringify(version)} can't be its version`);
     const isFromNewerRelease = version && isNewer(version, VERSION);
@@ -75,13 +88,15 @@ export function readRecord(target, known) {
     }
     checkList('files', files, (path) => !path.split(/[/\\]/).some((part) => /^\.{0,2}$/.test(part)));
     checkList('hashes', hashes && Object.values(hashes), () => true);
+    checkList('settings', settings && Object.values(settings), () => true);
+    checkList('files', leftovers ?? [], () => true);
     checkList('reports', reported ?? [], () => true);
     if (!choices.sims.length && !isFromNewerRelease) throw new Error('it lists no sims');
     for (const entry of wording ?? []) {
       checkList('wording', [entry?.section, entry?.name], () => true);
-      for (const list of [entry.keys, entry.texts]) checkList('wording', list, () => true);
+      for (const list of [entry.keys, entry.texts, entry.values ?? []]) checkList('wording', list, () => true);
     }
-    return { format, version, choices, files, hashes, wording, reported };
+    return { format, version, choices, settings, files, hashes, wording, leftovers, reported };
   } catch (error) {
     throw new Error(
       `${file} is damaged (${error.message}). Restore it, and try again. If you delete it instead, name your sims again, and every file that differs from ours counts as yours`,

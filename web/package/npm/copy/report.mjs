@@ -2,10 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { bookEntries } from './book-lists.mjs';
 import { optionsFor } from './choices.mjs';
+import { describeDefaults } from './defaults.mjs';
 import { hashOf } from './record.mjs';
 import { ANSWER_KEY, isLesson } from './select.mjs';
-import { iframes, navLines } from './snippets.mjs';
+import { iframes } from './snippets.mjs';
 import { WORDING } from './wording-file.mjs';
 
 /**
@@ -18,6 +20,8 @@ import { WORDING } from './wording-file.mjs';
  * @property {import('./select.mjs').Contents['sims']} sims
  * @property {import('./plan.mjs').Files} files
  * @property {import('./plan.mjs').Plan} plan
+ * @property {string[]} leftovers
+ * @property {import('./defaults.mjs').Checked} settings
  * @property {ReturnType<typeof import('./wording.mjs').applyWording>} wording  what the author's wording changed, and its problems
  */
 
@@ -32,12 +36,14 @@ const indented = (lines) => lines.map((line) => `\n  ${line}`).join('');
  * @type {(request: Request, outcome: Outcome, isNews: IsNews) => string[]}
  */
 export const report = (request, outcome, isNews) => [
-  ...(request.isDryRun ? [] : [...iframes(request, outcome, isNews), ...navLines(request, outcome, isNews)]),
+  ...(request.isDryRun ? [] : iframes(request, outcome, isNews)),
+  ...bookEntries(request, outcome, isNews),
   summary(request, outcome),
   ...changedChoices(request),
   ...savedFiles(request, outcome),
   ...keptLessons(request, outcome, isNews),
-  ...wordingNotes(outcome),
+  ...settingsNotes(request, outcome, isNews),
+  ...wordingNotes(request, outcome, isNews),
   ...request.warnings,
 ];
 
@@ -116,8 +122,16 @@ function keptLessons({ choices, isDryRun }, { target, files, wording, plan: { ke
   return lines.length ? [`${verb} your version of these pages. ${advice}${indented(lines)}`] : [];
 }
 
-/** @type {(outcome: Outcome) => string[]} */
-function wordingNotes({ target, wording, plan }) {
-  const notes = [...(plan.writes.size ? wording.changes : []), ...wording.problems];
+/** Shows what each value became, because a shell silently turns "$250" into "50". @type {typeof report} */
+function settingsNotes({ defaults, changesDefaults }, { settings: { effects, problems } }, isNews) {
+  const listed = describeDefaults(defaults);
+  const notes = problems.map((problem) => `Skipped a setting, which you can change with --set or --unset. ${problem}`);
+  const paragraph = `Your settings: ${listed || 'none'}${indented(effects)}`;
+  return (listed && isNews(hashOf(paragraph))) || changesDefaults ? [paragraph, ...notes] : notes;
+}
+
+/** @type {typeof report} */
+function wordingNotes(_, { target, wording }, isNews) {
+  const notes = [...wording.changes.filter((change) => isNews(hashOf(change))), ...wording.problems];
   return notes.length ? [`From ${join(target, WORDING)}:${indented(notes)}`] : [];
 }

@@ -18,6 +18,7 @@ import { join, posix } from 'node:path';
  * @property {string[]} extras
  * @property {boolean} markdown  Whether lesson plans are index.md rather than index.html. A copy never has both, because
  *   MkDocs fails if it finds both, and other site generators fail on the Markdown.
+ * @property {boolean} [forDisk]  whether the copy is in a book that is read without a server
  */
 
 /** The sims that chapter 11 of "Selecting the Right Database" specifies, in its order. */

@@ -1,14 +1,24 @@
 // Parses a book's settings file, in YAML or TOML.
 
 import { parse as parseToml, TomlError } from 'smol-toml';
-import { CST, Lexer, parseDocument, Parser } from 'yaml';
+import { CST, isCollection, isMap, Lexer, parseDocument, Parser } from 'yaml';
 import { decodeText, lineAt } from '../../../common/decode.mjs';
 import { LimitError, MAX_DEPTH, nestedTooDeeply, readLimited } from './limits.mjs';
 
 /**
  * @typedef {Record<string, any>} Settings
- * @typedef {{ settings: Settings, problem?: string }} Parsed  After a syntax error, it has whatever could be read.
+ * @typedef {{ settings: Settings, lists: Record<string, List>, problem?: string }} Parsed  After a syntax error, it has
+ *   whatever could be read.
+ *
+ * @typedef {object} List  how one of LISTS is written
+ * @property {string} file
+ * @property {'dashes' | 'mapping' | 'brackets' | 'braces' | 'toml'} style
+ * @property {string} indent  of its entries
+ * @property {boolean} [isRepeated]  whether the file has its key more than once
  */
+
+/** The settings to which an author adds entries for the sims. */
+const LISTS = ['nav', 'markdown_extensions', 'extra_javascript'];
 
 /** A value with the tag !ENV, which MkDocs takes from the first of some environment variables that is set. */
 export class FromEnvironment {
@@ -50,22 +60,47 @@ function checkYamlDepth(text) {
   }
 }
 
-/** @type {(text: string) => Parsed} */
-function readYaml(text) {
+/** @type {(file: string, text: string, root: unknown) => Parsed['lists']} */
+function describeYamlLists(file, text, root) {
+  /** @type {Parsed['lists']} */
+  const lists = {};
+  for (const { key, value } of isMap(root) ? root.items : []) {
+    const name = `${key}`;
+    if (!LISTS.includes(name)) continue;
+    /** @type {List} A key without a value gets the usual form. */
+    const list = { file, style: 'dashes', indent: '  ', isRepeated: name in lists };
+    if (isCollection(value) && value.flow) {
+      Object.assign(list, { style: isMap(value) ? 'braces' : 'brackets', indent: '' });
+    } else if (isCollection(value)) {
+      const start = value.range?.[0] ?? 0;
+      const indent = ' '.repeat(start - text.lastIndexOf('\n', start) - 1);
+      Object.assign(list, { style: isMap(value) ? 'mapping' : 'dashes', indent });
+    }
+    lists[name] = list;
+  }
+  return lists;
+}
+
+/** @type {(file: string, text: string) => Parsed} */
+function readYaml(file, text) {
   checkYamlDepth(text);
   const document = parseDocument(text, YAML_OPTIONS);
   const [error] = document.errors;
   return {
     settings: document.toJS({ maxAliasCount: 10_000 }) ?? {},
+    lists: describeYamlLists(file, text, document.contents),
     problem: error && `line ${lineAt(text, error.pos[0])}: ${error.message}`,
   };
 }
 
-/** @type {(text: string) => Parsed} */
-function readToml(text) {
+/** @type {(file: string, text: string) => Parsed} */
+function readToml(file, text) {
   try {
-    const settings = parseToml(text, { maxDepth: MAX_DEPTH });
-    return { settings: /** @type {Settings} */ (settings.project ?? settings) };
+    const tables = parseToml(text, { maxDepth: MAX_DEPTH });
+    const settings = /** @type {Settings} */ (tables.project ?? tables);
+    /** @type {List} */
+    const list = { file, style: 'toml', indent: '' };
+    return { settings, lists: Object.fromEntries(LISTS.filter((key) => key in settings).map((key) => [key, list])) };
   } catch (error) {
     if (error instanceof TomlError && error.message.includes('excessively nested')) throw nestedTooDeeply();
     throw error;
@@ -79,9 +114,9 @@ function readToml(text) {
 export function parseSettings(file) {
   try {
     const { text } = decodeText(readLimited(file));
-    return file.endsWith('.toml') ? readToml(text) : readYaml(text.replace(/\r\n?/g, '\n'));
+    return file.endsWith('.toml') ? readToml(file, text) : readYaml(file, text.replace(/\r\n?/g, '\n'));
   } catch (error) {
     if (error instanceof LimitError) throw new LimitError(`${file} can't be used: ${error.message}`);
-    return { settings: {}, problem: error.message.split('\n')[0] };
+    return { settings: {}, lists: {}, problem: error.message.split('\n')[0] };
   }
 }

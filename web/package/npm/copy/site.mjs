@@ -10,10 +10,9 @@ import { readBook, SETTINGS_FILES } from './book.mjs';
  * @property {Form[]} forms  one, or two if we can't tell which is right
  * @property {string} [doubt]  why we can't
  * @property {string} [url]  the folder's public URL, with a trailing slash
- * @property {{ file: string, entries: string }} [nav]  the book's own list of its pages
+ * @property {Book} [book]  the book that publishes the folder
  * @property {string} [index]  the author's page at the URL of our index page, if its file has another name
  * @property {string} [warning]  why the site won't publish the folder
- * @property {string} [markdownWarning]  why it won't render the lessons' Markdown correctly
  *
  * @typedef {object} Form  a way to write an iframe's URL
  * @property {string} prefix  what goes before "sims/"
@@ -45,13 +44,10 @@ export function projectAbove(folder) {
 
 /** @type {(folder: string) => Site} */
 export function describeSite(folder) {
-  requireFolder(folder);
   const book = findBook(folder);
   if (book) {
-    const nav =
-      book.nav && publishes(book, folder) ? { file: book.file, entries: JSON.stringify(book.nav) } : undefined;
     const index = ['README.md', 'index.html', '../sims.md'].find((name) => existsSync(join(folder, 'sims', name)));
-    return { ...describeBook(folder, book), nav, index, markdownWarning: markdownWarning(book) };
+    return { ...describeBook(folder, book), book: publishes(book, folder) ? book : undefined, index };
   }
   if (isStaticFolder(folder)) {
     const advice = "Paste an iframe into any page. If your site's URL has a path, put it before /sims/.";
@@ -75,7 +71,7 @@ Remove one ../ in ${index}. If you build with Zensical, also remove one in each 
 }
 
 /** @param {string} folder */
-function requireFolder(folder) {
+export function requireFolder(folder) {
   if (isFolder(folder)) return;
   const parent = dirname(folder);
   const others = (isFolder(parent) ? readdirSync(parent) : [])
@@ -121,12 +117,6 @@ function findBook(folder) {
   return books.find((book) => book && publishes(book, folder)) ?? books[0] ?? books[1];
 }
 
-/** @type {(book: Book) => string | undefined} */
-function markdownWarning(book) {
-  if (!book.lacksAttrList) return undefined;
-  return `Warning: add attr_list to markdown_extensions in ${book.file}. Without it, the lessons show text such as "{ .md-button }", and links to their sections may break.`;
-}
-
 /** @type {(folder: string, book: Book) => Site} */
 function describeBook(folder, book) {
   const { file, docs, hasDirectoryUrls } = book;
@@ -138,9 +128,7 @@ function describeBook(folder, book) {
   const subfolder = encodeURI(relative(docs, folder).replaceAll(sep, '/')).replace(/.$/, '$&/');
   const url = book.url && book.url + subfolder;
   if (book.root) {
-    const advice = book.url
-      ? 'Paste an iframe into any page of your book.'
-      : `Paste an iframe into any page of your book. If its URL has a path, first set site_url in ${file} and run the command again.`;
+    const advice = 'Paste an iframe into any page of your book.';
     return { usesMarkdown, url, forms: [{ prefix: book.root + subfolder, advice }] };
   }
   const [nested, flat] = [relativeToDirectoryUrl(docs, subfolder), relativeToFile(docs, subfolder)];

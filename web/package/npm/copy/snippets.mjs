@@ -1,6 +1,4 @@
-// What an author pastes into their site: the iframes, and in a book the lines for its nav.
-
-import { INDEX_PAGE } from './select.mjs';
+// The iframes that an author pastes into their site.
 
 /**
  * @typedef {import('./command.mjs').Request} Request
@@ -24,23 +22,4 @@ export function iframes({ site, choices, earlier, repeatsSnippets }, { sims }, i
     return choices.markdown ? [advice, ...frames] : [advice, ...frames, script];
   });
   return site.doubt && paragraphs.length ? [...paragraphs, site.doubt] : paragraphs;
-}
-
-/** @type {(request: Request, outcome: Outcome, isNews: IsNews) => string[]} */
-export function navLines({ site: { nav, index = INDEX_PAGE } }, { sims, files }, isNews) {
-  if (!nav) return [];
-  const lessons = sims.map(({ id }) => `${id}/index.md`).filter((path) => files.has(path));
-  // With navigation.indexes, a section's first index.md becomes its heading, so that mustn't be a sim's.
-  const heading = lessons.length && /^\w+\.md$/.test(index) ? [index] : [];
-  const pages = [...heading, ...lessons]
-    .map((path) => `sims/${path}`)
-    .filter((page) => !nav.entries.includes(page) && isNews(page));
-  if (!pages.length) return [];
-  const isToml = nav.file.endsWith('.toml');
-  const lines = pages.map((page) => (isToml ? `  "${page}",` : `  - ${page}`));
-  if (pages[0] !== `sims/${index}` || pages.length < lessons.length)
-    return [`Add ${pages.length > 1 ? 'these lessons' : 'this page'} to the nav in ${nav.file}:`, lines.join('\n')];
-  const nested = lines.map((line) => `  ${line}`);
-  const section = isToml ? ['  { "MicroSims" = [', ...nested, '  ] },'] : ['  - MicroSims:', ...nested];
-  return [`Add the lessons to the nav in ${nav.file}:`, section.join('\n')];
 }

@@ -5,8 +5,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * @typedef {{ section: string, name: string, keys: string[], texts: string[] }} Target
- *   `name` is the entry's left side, each key has the form "TABLE:KEY", and `texts` are their English.
+ * @typedef {{ section: string, name: string, keys: string[], texts: string[], values?: string[] }} Target
+ *   `name` is the entry's left side, each key has the form "TABLE:KEY", and `texts` are their English. `values`
+ *   are the placeholders that the entry must keep. Up to 0.13.0, a record didn't list those.
  * @typedef {import('./wording-file.mjs').Section} Section
  */
 

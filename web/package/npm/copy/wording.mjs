@@ -1,96 +1,152 @@
 // Turns an author's wording into translation tables, and puts them into the pages of the sims that it changes. Other
 // sims stay as they are. web/common/words.ts lays these tables over the language's own.
 
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { translationError } from '../../../generator/i18n/translations.mjs';
-import { simplified } from './arguments.mjs';
+import { findNames } from './renaming.mjs';
 import { isLesson, languageOf } from './select.mjs';
+import { drawingProblem, requiredValues, rewordingProblem } from './wording-rules.mjs';
 import { sectionId } from './wording-targets.mjs';
+import { entryName, finderOf, fullKey, NOUN_TABLE, readTexts, suggestions } from './wording-texts.mjs';
 
 /**
  * @typedef {import('./wording-file.mjs').Section} Section
  * @typedef {import('./wording-targets.mjs').Target} Target
- * @typedef {{ table: string, key: string, english: string, current: string, reworded?: string }} Text
- *   `current` is our text in the section's language.
+ * @typedef {import('./wording-texts.mjs').Text} Text
+ * @typedef {import('./plan.mjs').Files} Files
+ * @typedef {{ source: string, ids: string[], earlier: Target[] }} Copy  the build's sims folder, and the copy's sims
+ *
+ * @typedef {object} Wording
+ * @property {{ id: string, language: string, texts: Text[] }[]} sims  with the texts that the entries have reworded
+ * @property {string[]} problems
+ * @property {Target[]} targets  what each entry applies to
  */
 
-const PEOPLE = ['Ann', 'Ben', 'Cleo', 'Dev'];
-const MAX_SUGGESTIONS = 3;
 /** Each search reads every text. */
 const MAX_SEARCHES = 20;
 
-/**
- * Changes the pages in `files`. Returns a line for the author about each change and each problem, and what each entry
- * applies to.
- * @param {Map<string, Buffer | string>} files
- * @param {Section[]} sections
- * @param {{ source: string, ids: string[], earlier: Target[] }} copy  the build's sims folder, and the copy's sims
- * @returns {{ changes: string[], problems: string[], targets: Target[], labels: Map<string, string[]> }}
- *   `labels` has our words that were replaced, by the path of each lesson.
- */
-export function applyWording(files, sections, { source, ids, earlier }) {
-  const changes = new Set();
-  const notes = [];
-  const labels = new Map();
+/** @type {(files: Files, language: string) => boolean} */
+const hasLanguage = (files, language) => language === 'en' || files.has(`shared/languages/${language}/shared.json`);
+
+/** Matches the entries with our texts in these languages. @type {(sections: Section[], languages: string[], copy: Copy) => Wording} */
+function resolveEntries(sections, languages, { source, ids, earlier }) {
+  const sims = languages.flatMap((language) =>
+    ids.map((id) => ({ id, language, texts: readTexts(source, id, language) })),
+  );
+  const problems = new Set();
   const targets = new Map(earlier.map((target) => [`${target.section} ${target.name}`, target]));
   let searches = 0;
-  for (const language of new Set(sections.map((section) => section.language))) {
-    const hasLanguage = language === 'en' || files.has(`shared/languages/${language}/shared.json`);
-    const textsBySim = new Map(hasLanguage ? ids.map((id) => [id, readTexts(source, id, language)]) : []);
-    const inLanguage = sections.filter((section) => section.language === language);
-    inLanguage.sort((a, b) => Number(b.sim === 'all') - Number(a.sim === 'all')); // so that a sim's own section wins
-    for (const section of inLanguage) {
-      const texts = [...textsBySim].flatMap(([id, own]) => (section.sim === 'all' || section.sim === id ? own : []));
-      if (!texts.length) {
-        notes.push(`Skipped "${section.name}", which isn't in this copy.`);
+  // "all" comes first, so that a sim's own section wins.
+  for (const section of [...sections].sort((a, b) => Number(b.sim === 'all') - Number(a.sim === 'all'))) {
+    const texts = sims
+      .filter(({ id, language }) => language === section.language && ['all', id].includes(section.sim))
+      .flatMap((sim) => sim.texts);
+    if (!texts.length) {
+      problems.add(`Skipped "${section.name}", which isn't in this copy.`);
+      continue;
+    }
+    const find = finderOf(texts);
+    for (const [name, sentence] of section.entries) {
+      const entry = `${sectionId(section)} ${name}`;
+      const target = targets.get(entry);
+      const matches = find(name, target);
+      const skipped = `Skipped "${name}" in "${section.name}"`;
+      if (!matches.length) {
+        const why = target?.keys.length
+          ? 'this release no longer has that text'
+          : "--texts doesn't list that text or key";
+        problems.add(`${skipped}: ${why}.${++searches <= MAX_SEARCHES ? suggestions(texts, name) : ''}`);
         continue;
       }
-      const find = finderOf(texts);
-      for (const [name, sentence] of section.entries) {
-        const entry = `${sectionId(section)} ${name}`;
-        const matches = find(name, targets.get(entry));
-        const skipped = `Skipped "${name}" in "${section.name}"`;
-        if (!matches.length) {
-          const wasOurs = targets.get(entry)?.keys.length;
-          const why = wasOurs ? 'this release no longer has that text' : 'there is no such text or key';
-          notes.push(`${skipped}: ${why}.${++searches <= MAX_SEARCHES ? suggestions(texts, name) : ''}`);
-          continue;
-        }
-        const keys = [...new Set(matches.map(fullKey))];
-        const english = [...new Set(matches.map((text) => text.english))];
-        targets.set(entry, { section: sectionId(section), name, keys, texts: english });
-        const problem = reword(matches, sentence);
-        if (problem) notes.push(`${skipped}: ${problem}`);
-      }
-    }
-    for (const [id, texts] of textsBySim) {
-      const changed = texts.filter(({ reworded }) => reworded);
-      for (const { current, reworded } of changed) changes.add(`"${current}" -> "${reworded}"`);
-      const replacements = new Map(changed.map(({ current, reworded = '' }) => [current, reworded]));
-      const people = changed.filter(({ english }) => PEOPLE.includes(english)).map(({ current }) => current);
-      for (const mention of outdatedMentions(texts, people)) changes.add(mention);
-      const renamed = texts.flatMap((text) => {
-        const reworded = renamedIn(text.current, people, (name) => replacements.get(name) ?? name);
-        return text.reworded || reworded === text.current ? [] : [{ ...text, reworded }];
-      });
-      addToPages(files, id, language, [...changed, ...renamed]);
-      for (const path of lessonsOf(files, id, language)) {
-        files.set(path, rewordLesson(`${files.get(path)}`, replacements, people));
-        labels.set(path, [...replacements.keys()]);
-      }
+      const keys = [...new Set(matches.map(fullKey))];
+      const english = [...new Set(matches.map((text) => text.english))];
+      const values = requiredValues(matches, target);
+      targets.set(entry, { section: sectionId(section), name, keys, texts: english, values });
+      // A line that was pasted from --texts and left alone changes nothing.
+      const isOurs = matches.some(({ current }) => current === sentence);
+      const problem = isOurs ? '' : rewordingProblem(matches, sentence, values);
+      if (problem) problems.add(`${skipped}: ${problem}`);
+      else for (const text of matches) text.reworded = isOurs ? undefined : sentence;
     }
   }
   const entries = sections.flatMap((section) => section.entries.map(([name]) => `${sectionId(section)} ${name}`));
   return {
-    changes: [...changes],
-    problems: [...new Set(notes)],
+    sims,
+    problems: [...problems],
     targets: entries.flatMap((entry) => targets.get(entry) ?? []).filter(({ keys }) => keys.length),
-    labels,
   };
 }
 
-/** @type {(files: Map<string, unknown>, id: string, language: string) => string[]} */
+/**
+ * The texts that have no entry, but mention something that has a new name.
+ * @type {(texts: Text[], rename: import('./renaming.mjs').Rename) => Text[]}
+ */
+function followingTexts(texts, rename) {
+  // These are about the web server and about Write a Node's API, whose words aren't the author's to change.
+  /** @param {Text} text */
+  const isTechnical = ({ table, key }) => key.startsWith('module.') || table === 'editor';
+  return texts.flatMap((text) => {
+    if (text.reworded || isTechnical(text)) return [];
+    const reworded = rename(text.current);
+    return reworded === text.current || (text.isDrawn && drawingProblem(reworded)) ? [] : { ...text, reworded };
+  });
+}
+
+/**
+ * Changes the pages in `files`. Returns a line for the author about each change and each problem, and what each entry
+ * applies to.
+ * @param {Files} files
+ * @param {Section[]} sections
+ * @param {Copy} copy
+ * @returns {{ changes: string[], problems: string[], targets: Target[], labels: Map<string, string[]> }}
+ *   `labels` has our words that were replaced, by the path of each lesson.
+ */
+export function applyWording(files, sections, copy) {
+  const languages = [...new Set(sections.map(({ language }) => language))].filter((tag) => hasLanguage(files, tag));
+  const { sims, problems, targets } = resolveEntries(sections, languages, copy);
+  const changes = new Set();
+  const followers = new Set();
+  const labels = new Map();
+  for (const { id, language, texts } of sims) {
+    const changed = texts.filter(({ reworded }) => reworded);
+    if (!changed.length) continue;
+    const { rename, oldNames } = findNames(texts, language);
+    const following = followingTexts(texts, rename);
+    for (const { current, reworded } of changed) changes.add(`"${current}" -> "${reworded}"`);
+    for (const text of following) followers.add(`${language} ${fullKey(text)}`);
+    addToPages(files, id, language, [...changed, ...following]);
+    const replacements = new Map(changed.map(({ current, reworded = '' }) => [current, reworded]));
+    for (const path of lessonsOf(files, id, language)) {
+      files.set(path, rewordLesson(`${files.get(path)}`, replacements, rename));
+      labels.set(path, [...new Set([...replacements.keys(), ...oldNames])]);
+    }
+  }
+  if (followers.size) changes.add(`Other texts that now use a new name: ${followers.size}. To read them, add --texts.`);
+  return { changes: [...changes], problems, targets, labels };
+}
+
+/**
+ * Every text of the copy as it reads now, in the format of wording.json.
+ * @type {(sections: Section[], languages: string[], copy: Copy) => string}
+ */
+export function listTexts(sections, languages, copy) {
+  /** @type {Record<string, Record<string, string>>} */
+  const list = {};
+  for (const { id, language, texts } of resolveEntries(sections, languages, copy).sims) {
+    const following = followingTexts(texts, findNames(texts, language).rename);
+    const renamed = new Map(following.map((text) => [fullKey(text), text.reworded]));
+    /** @param {string} sim */
+    const section = (sim) => (list[language === 'en' ? sim : `${language}/${sim}`] ??= {});
+    const [all, own] = [section('all'), section(id)];
+    for (const text of texts) {
+      const [name, sentence] = [entryName(text), text.reworded ?? renamed.get(fullKey(text)) ?? text.current];
+      const isShared = text.table === 'shared' || text.table === NOUN_TABLE;
+      if (isShared) all[name] ??= sentence;
+      if (!isShared || all[name] !== sentence) own[name] = sentence;
+    }
+  }
+  return JSON.stringify(list, null, 2);
+}
+
+/** @type {(files: Files, id: string, language: string) => string[]} */
 const lessonsOf = (files, id, language) =>
   [...files.keys()]
     .filter((path) => path.startsWith(`${id}/`) && isLesson(path) && !path.endsWith('.json'))
@@ -100,157 +156,40 @@ const lessonsOf = (files, id, language) =>
 const MENTION =
   /(?<=<(?:strong|span|td|h1)\b[^<>]*>)[^<>]+(?=<)|(?<=\*\*)[^*\n]+(?=\*\*)|(?<=[“„«])[^“”»<\n]+(?=[“”»])/g;
 
-/**
- * Replaces each of these names where it is a whole word. German adds an s for the genitive.
- * @type {(text: string, names: string[], rename: (name: string) => string) => string}
- */
-const renamedIn = (text, names, rename) =>
-  names.length
-    ? text.replace(new RegExp(`(?<!\\p{sc=Latin})(?:${names.join('|')})(?=s?(?!\\p{sc=Latin}))`, 'gu'), rename)
-    : text;
-
-/** @type {(lesson: string, replacements: Map<string, string>, people: string[]) => string} */
-function rewordLesson(lesson, replacements, people) {
+/** @type {(lesson: string, replacements: Map<string, string>, rename: import('./renaming.mjs').Rename) => string} */
+function rewordLesson(lesson, replacements, rename) {
   /** @param {string} html */
   const decoded = (html) => html.replaceAll('&#39;', "'").replaceAll('&amp;', '&').replaceAll('\u00a0', ' ');
   // Character references are plain text in both HTML and Markdown.
   /** @param {string} text */
   const escaped = (text) => text.replace(/[&<>"*_`[\]\\|{}\n]/g, (character) => `&#${character.charCodeAt(0)};`);
-  /** @param {string} mention */
-  const reworded = (mention) => {
-    const replacement = replacements.get(decoded(mention));
-    return replacement ? escaped(replacement) : mention;
-  };
-  /** A name is replaced only once, in case two people have swapped theirs. @param {string} mention */
-  const rewordedLabel = (mention) => (people.includes(mention) ? mention : reworded(mention));
+  /** @param {string} part */
+  function rewordPart(part) {
+    // The author's own words wait outside, so that no name in them is replaced a second time.
+    /** @type {string[]} */
+    const waiting = [];
+    const marked = part.replace(MENTION, (mention) => {
+      const replacement = replacements.get(decoded(mention));
+      if (replacement) waiting.push(escaped(replacement));
+      return replacement ? '\0' : mention;
+    });
+    return rename(marked, escaped).replaceAll('\0', () => waiting.shift() ?? '');
+  }
   // The odd parts are scripts and front matter, where a character reference would show.
   return lesson
     .split(/(<script.*?<\/script>|^---\n.*?\n---\n)/s)
-    .map((part, i) => (i % 2 ? part : renamedIn(part.replace(MENTION, rewordedLabel), people, reworded)))
+    .map((part, i) => (i % 2 ? part : rewordPart(part)))
     .join('');
 }
 
-/**
- * Every text that a sim's page can show.
- * @type {(source: string, id: string, language: string) => Text[]}
- */
-function readTexts(source, id, language) {
-  /** @type {(tag: string, table: string) => Record<string, string>} */
-  const read = (tag, table) => {
-    const file = join(source, `shared/languages/${tag}/${table}.json`);
-    return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
-  };
-  return [id, 'shared', `lessons/${id}`, ...(id === 'write-a-node' ? ['editor'] : [])].flatMap((table) => {
-    const translation = read(language, table);
-    return Object.entries(read('en', table))
-      .filter(([key]) => !key.startsWith('@'))
-      .map(([key, english]) => ({ table, key, english, current: translation[key] || english }));
-  });
-}
-
-/** A text as someone would type it from the screen: no markup, and plain spaces and quotes. @param {string} text */
-const asTyped = (text) =>
-  text
-    .normalize()
-    .replace(/\*\*|\[\[|\]\]|<<\w+:|>>/g, '')
-    .replace(/[‘’]/g, "'")
-    .replace(/[“”]/g, '"')
-    .replace(/\s+/g, ' ')
-    .trim();
-
-/** @param {Text} text */
-const fullKey = ({ table, key }) => `${table}:${key}`;
-
-/** @type {(texts: Text[], namesOf: (text: Text) => string[]) => (name: string) => Text[]} */
-function indexBy(texts, namesOf) {
-  /** @type {Map<string, Text[]>} */
-  const index = new Map();
-  for (const text of texts) for (const name of namesOf(text)) index.set(name, [...(index.get(name) ?? []), text]);
-  return (name) => index.get(name) ?? [];
-}
-
-/**
- * Returns a function that finds an entry's texts: those whose key is `name`, or else those that read like it or that it
- * changed before. If their keys have been renamed, it goes by their English.
- * @type {(texts: Text[]) => (name: string, earlier?: Target) => Text[]}
- */
-function finderOf(texts) {
-  const byKey = indexBy(texts, ({ key }) => [key]);
-  const byFullKey = indexBy(texts, (text) => [fullKey(text)]);
-  const byWords = indexBy(texts, ({ english, current }) => [english, current].map(asTyped));
-  return (name, earlier) => {
-    const { keys = [], texts: english = [] } = earlier ?? {};
-    const candidates = [
-      byKey(asTyped(name)),
-      [...byWords(asTyped(name)), ...keys.flatMap(byFullKey)],
-      english.map(asTyped).flatMap(byWords),
-    ];
-    return candidates.find((matches) => matches.length) ?? [];
-  };
-}
-
-/**
- * Returns why it can't reword the texts, or ''.
- * @type {(matches: Text[], sentence: string) => string}
- */
-function reword(matches, sentence) {
-  if (!sentence.trim()) return 'the new text is empty.';
-  if (/(?!\n)\p{Cc}/u.test(sentence)) return 'the new text has a control character. For a backslash, write \\\\.';
-  // An entry must keep working when a release adds a value to our sentence.
-  const error = matches.map(({ english }) => translationError(sentence, english, new Map(), true)).find(Boolean);
-  if (error) return `the new text ${error}.`;
-  for (const text of matches) text.reworded = sentence;
-  return '';
-}
-
-/** The runs of three letters in a text. @param {string} text */
-const trigramsOf = (text) =>
-  new Set([...simplified(text.slice(0, 500)).matchAll(/(?=(...))/gu)].map(([, trigram]) => trigram));
-
-/**
- * Lists the shortest of the texts that contain most of `name`.
- * @type {(texts: Text[], name: string) => string}
- */
-function suggestions(texts, name) {
-  const wanted = [...trigramsOf(name)];
-  const lines = new Set(texts.map(({ key, current }) => `\n    "${key}": ${JSON.stringify(current)}`));
-  const best = [...lines]
-    .map((line) => {
-      const letters = simplified(line);
-      return { line, share: wanted.filter((trigram) => letters.includes(trigram)).length / wanted.length };
-    })
-    .filter(({ share }) => share >= 0.6)
-    .sort((a, b) => b.share - a.share || a.line.length - b.line.length)
-    .slice(0, MAX_SUGGESTIONS);
-  return best.length ? ` The closest are:${best.map(({ line }) => line).join('')}` : '';
-}
-
-/**
- * Finds the sentences that still use the old label of a control. The names of `people` are replaced everywhere.
- * @type {(texts: Text[], people: string[]) => string[]}
- */
-function outdatedMentions(texts, people) {
-  const labels = new Set(texts.filter(({ reworded }) => reworded).map(({ current }) => current));
-  for (const name of people) labels.delete(name);
-  /** Puts a space on both sides of each word, so that "Reset" isn't found in "Resets". @param {string} text */
-  const words = (text) => ` ${text.replace(/\{\w+|[^\p{L}\p{N}]/gu, ' ')} `.replace(/ +/g, ' ');
-  const unchanged = texts.filter(({ reworded }) => !reworded).map((text) => ({ ...text, words: words(text.current) }));
-  return [...labels].flatMap((label) =>
-    unchanged
-      .filter((text) => words(label).trim() && text.words.includes(words(label)))
-      .map(({ key, current }) => `"${label}" still appears in "${key}": ${JSON.stringify(current)}`),
-  );
-}
-
-/** @type {(files: Map<string, Buffer | string>, id: string, language: string, texts: Text[]) => void} */
+/** @type {(files: Files, id: string, language: string, texts: Text[]) => void} */
 function addToPages(files, id, language, texts) {
-  if (!texts.length) return;
   // With a table in use, the module groups digits only if the table names a separator.
   /** @type {Record<string, Record<string, string | undefined>>} */
   const tables = { html: {}, shared: language === 'en' ? { '@thousands': ',' } : {} };
-  for (const { table, key, english, reworded } of texts) {
-    tables[table] = { ...tables[table], [key]: reworded };
-    tables.html[english] = reworded;
+  for (const { table, key, english, reworded } of texts.filter((text) => text.table !== NOUN_TABLE)) {
+    (tables[table] ??= {})[key] = reworded;
+    if (!english.includes('{')) tables.html[english] = reworded; // the HTML has its values filled in
   }
   const json = JSON.stringify(tables).replaceAll('<', '\\u003c');
   const element = `<script type="application/json" id="wording-${language}">${json}</script>`;

@@ -1,0 +1,29 @@
+// Starts a sim's WebAssembly module under Node.js, for the generator and the `copy` command.
+
+/** @typedef {import('../module/engine').Engine} Engine */
+
+/**
+ * Runs Emscripten's script with stand-ins for a browser's globals, and returns its factory. It hides `process`, because a
+ * build with assertions refuses to run if it detects Node.js.
+ * @type {(script: string) => import('../module/engine').EngineFactory}
+ */
+function evaluateScript(script) {
+  /** @type {Record<PropertyKey, unknown>} */
+  const globals = { window: {}, document: {}, process: undefined };
+  // Recent versions of Emscripten look these up on globalThis.
+  globals.globalThis = new Proxy({}, { get: (_, name) => Reflect.get(name in globals ? globals : globalThis, name) });
+  return new Function(...Object.keys(globals), `${script}; return createMicroSims;`)(...Object.values(globals));
+}
+
+/** @type {(files: { wasm: Buffer, script: string, font: Buffer }) => Promise<Engine>} */
+export async function startModule({ wasm, script, font }) {
+  const module = await WebAssembly.compile(wasm);
+  const engine = await evaluateScript(script)({
+    instantiateWasm: (imports, done) => {
+      WebAssembly.instantiate(module, imports).then(done);
+      return {};
+    },
+  });
+  engine.setFont(font);
+  return engine;
+}
