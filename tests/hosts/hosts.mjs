@@ -74,7 +74,7 @@ export const HOSTS = {
   'MkDocs 1': {
     debian: 'mkdocs',
     files: ({ said }) => ({
-      'mkdocs.yml': ['site_name: A book', 'site_url: https://book.example/', 'theme: {name: material, font: false}', said('extra_javascript'), said('markdown_extensions')].join('\n'),
+      'mkdocs.yml': ['site_name: A book', 'site_url: https://book.example/', 'theme: {name: material, font: false}', `${said('extra_javascript')}: [${said('sims/shared')}]`, `${said('markdown_extensions')}: [${said('attr_list')}]`].join('\n'),
       'docs/index.md': MARKDOWN,
     }),
     build: 'mkdocs build --strict',

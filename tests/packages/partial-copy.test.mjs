@@ -162,7 +162,7 @@ test("the manual's wording appears in its own language, online and offline", asy
   const { page, faults, open, folder } = await siteWith(['--sims=quorum-calculator', '--languages=es', '--offline']);
   const wording = JSON.parse(/```json\n([^`]*)/.exec(readFileSync('docs/mkdocs.md', 'utf8'))[1]);
   wording['es/quorum-calculator'] = { simulate_write: 'Guardar precio' };
-  wording['quorum-calculator'].title = 'Our Quorums';
+  wording['quorum-calculator']['Quorum Calculator'] = 'Our Quorums';
   writeFileSync(join(folder, 'sims/wording.json'), JSON.stringify(wording));
   assert.doesNotMatch(run('node', ['web/package/npm/command.mjs', 'copy', folder]), /Skipped/);
   for (const name of ['main', 'offline']) {
@@ -171,7 +171,7 @@ test("the manual's wording appears in its own language, online and offline", asy
       await page.getByRole('button', { name: label }).click();
       const labels = await page.evaluate(() => microsim.controls().map((control) => control.label));
       assert.ok(labels.includes(label));
-      assert.equal(labels.includes('Start Over'), tag === 'en');
+      assert.equal(labels.includes('Clear'), tag === 'en');
       assert.equal((await page.title()) === 'Our Quorums', tag === 'en');
       assert.equal(await page.locator('.notice').count(), 0);
     }

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
+import { newSite } from '../site/new-site.mjs';
 import { CHAPTER, newTextbook } from '../site/textbook.mjs';
 import { pageOf, simIn, SITE } from './browser.mjs';
 import { run } from './folders.mjs';
@@ -14,7 +15,7 @@ const iframes = report.match(/<iframe .*/g);
 const unpasted = [...iframes];
 const chapter = book.read(CHAPTER).replace(/^#### .*/gm, (heading) => `${heading}\n\n${unpasted.shift()}`);
 book.write(CHAPTER, `${chapter}\n${'More text.\n\n'.repeat(30)}`);
-book.write('../../mkdocs.yml', `${book.read('../../mkdocs.yml')}${report.match(/^ +- .*\n/gm).join('')}`);
+book.write('../../mkdocs.yml', `${book.read('../../mkdocs.yml')}${/your nav .*?\n\n(.*?\n)\n/s.exec(report)[1]}`);
 book.write('../part/one/two/deep.md', iframes[0]);
 const withHeight = (i, attributes) => iframes[i].replace('height="642px"', attributes);
 book.write(
@@ -105,4 +106,13 @@ test("a lesson is in the book's search, and its link opens an activity's experim
   const [, query] = /\]\(main\.html(\?[^)]*question=[^)]*)\)/.exec(book.read('gossip-protocol-spread/index.md'));
   await page.goto(`${SITE}/databases/sims/gossip-protocol-spread/main.html${query}`);
   await page.locator('.stage[data-tab=experiments]').waitFor();
+});
+
+test("without site_url, a lesson's embed code gets the book's URL when it is read", async () => {
+  const other = newSite('docs', 'site_name: A book\ntheme: {name: material, font: false}');
+  other.copy('--sims=paxos');
+  run('mkdocs', ['build', '--quiet', '--site-dir', 'server/book'], { cwd: other.cwd });
+  const reader = await pageOf(join(other.cwd, 'server'));
+  await reader.goto(`${SITE}/book/sims/paxos/`);
+  await reader.getByText(`${SITE}/book/sims/paxos/main.html`).waitFor();
 });

@@ -21,7 +21,7 @@ const PARTS = [
     ({ body }) => body.includes('[Run MicroSim in Fullscreen](main.html){ .md-button .md-button--primary }'),
   ],
   ['a frame to copy',
-    ({ body }) => /Copy this iframe.*:\n\n```html\n<iframe[^>]*\/main\.html"/.test(body),
+    ({ body }) => /Copy this iframe.*:\n\n```html\n<iframe[^>]*\/main\.html#theme=light"/.test(body),
   ],
   ['a description', ({ body }) => /^## Description\n\n\S/m.test(body)],
   ['a lesson plan with all its parts',

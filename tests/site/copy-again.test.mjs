@@ -234,7 +234,7 @@ test('wording changes only the sim that it concerns, however the file was saved'
   const changed = snapshot(site).flatMap(([path, hash]) => (hash === before.get(path) ? [] : path));
   assert.ok(changed.includes('quorum-calculator/main.html'));
   assert.deepEqual(
-    changed.filter((path) => !/^quorum-calculator\/.*\.(html|md)$/.test(path)),
+    changed.filter((path) => !/^(quorum-calculator\/.*\.(html|md)|index\.md)$/.test(path)),
     [RECORD, 'wording.json'],
   );
 });
@@ -290,19 +290,11 @@ test('a person’s new name reaches every sentence, and no other word', () => {
   const id = 'replication-topology-comparison';
   const site = newBook(`--add=${id}`);
   site.write('wording.json', JSON.stringify({ [id]: { Ann: 'Priya' } }));
-  assert.doesNotMatch(site.copy(), /Skipped|still appears/);
+  assert.doesNotMatch(site.copy(), /Skipped/);
   const reworded = JSON.parse(/id="wording-en">(.*?)<\/script>/s.exec(site.read(`${id}/main.html`))[1])[id];
   for (const [key, english] of Object.entries(json(`dist/sims/shared/languages/en/${id}.json`)))
     assert.equal(reworded[key] ?? english, english.replace(/\bAnn\b/g, 'Priya'), key);
   assert.doesNotMatch(site.read(`${id}/index.md`).replace(/^---\n.*?\n---\n/s, ''), /\bAnn\b/);
-});
-
-test('an entry of the wording needn’t show every value of our sentence', () => {
-  const site = newBook();
-  const [key] = Object.entries(json('sims/paxos/texts.json')).find(([, english]) => /\{\w+\}/.test(english));
-  site.write('wording.json', JSON.stringify({ paxos: { [key]: 'My own words' } }));
-  assert.doesNotMatch(site.copy(), /Skipped/);
-  assert.ok(site.read('paxos/main.html').includes(`"${key}":"My own words"`));
 });
 
 test('a record that exceeds a limit is refused, with the limit', () => {
@@ -317,10 +309,10 @@ test('a record that exceeds a limit is refused, with the limit', () => {
 });
 
 test('a mistake in the wording is named', () => {
-  const site = newBook('--add=split-brain-scenario');
+  const site = newBook();
   for (const [wording, expectedStatus, message] of [
-    ['{"all": {"simulate_writ": "a"}}', 0, /"simulate_writ" .* no such text or key.*\n +"simulate_write"/],
-    ['{"paxos": {"title": "{n}"}}', 0, /"title" .* has no value \{n\}/],
+    ['{"all": {"simulate_writ": "a"}}', 0, /"simulate_writ" .* doesn't list that text or key.*\n +"simulate_write"/],
+    ['{"paxos": {"Reset": "{n}"}}', 0, /"Reset" .* has no value \{n\}/],
     ['{"de/paxos": {"title": "a"}}', 0, /"de\/paxos", which isn't in this copy/],
     [' '.repeat(1e6 + 1), 1, /wording\.json .* limit of 1 MB/],
     ['{"a":'.repeat(1e5), 1, /more than 32 levels/],
@@ -328,7 +320,6 @@ test('a mistake in the wording is named', () => {
     ['{"Reset": "a"}', 1, /"Reset" must be a sim/],
     ['{"paxos": {},\n"paxos": {}}', 1, /again in line 2/],
     [Buffer.from('{\n"paxos": {"title": "Café"}}', 'latin1'), 1, /not in UTF-8 \(line 2\)/],
-    ['{"split-brain-scenario": {"Reset": "Clear"}}', 0, /"Reset" still appears in/],
     ['{\n“paxos”: {}}', 1, /line 2 has the wrong kind of quotation mark/],
   ]) {
     site.write('wording.json', wording);
@@ -359,4 +350,20 @@ test('an edited style sheet that a release has renamed stops the upgrade, unless
     assert.equal(isLoadedByLesson ? site.read(old) : saved(site, report, old), 'mine');
     assert.match(site.copy(), /is up to date/);
   }
+});
+
+test('a cached page from before shared/refresh.js gets that script in place of its first one, and keeps its styles', () => {
+  const site = newBook();
+  const old = ['shared/begin.00000000.js', 'shared/page.00000000.css', 'shared/page.00000000.js'];
+  for (const path of old) site.write(path, 'old');
+  changeRecord(site, (record) => {
+    record.files = [...record.files.filter((path) => path !== 'shared/refresh.js'), ...old];
+    for (const path of old) record.hashes[path] = hashOf('old');
+  });
+  site.copy();
+  assert.match(site.copy(), /is up to date/);
+  assert.deepEqual(
+    old.map((path) => existsSync(site.at(path)) && site.read(path)),
+    [site.read('shared/refresh.js'), 'old', false],
+  );
 });

@@ -73,10 +73,10 @@ test('the nav lines suit the book, and leave out what it lists', () => {
   const navOf = (name, settings) => {
     const book = newSite();
     book.write(`../../${name}`, settings);
-    return /^Add .*?\n\n(.*?)\n\n/ms.exec(book.copy('--sims=paxos'))?.[1];
+    return /^Add .*? nav .*?\n\n(.*?)\n\n/ms.exec(book.copy('--sims=paxos'))?.[1];
   };
   assert.equal(navOf('mkdocs.yml', 'site_name: It lists every page'), undefined);
-  assert.equal(navOf('mkdocs.yml', 'nav: [sims/index.md]'), '  - sims/paxos/index.md');
+  assert.equal(navOf('mkdocs.yml', 'nav:\n  - sims/index.md'), '  - sims/paxos/index.md');
   assert.deepEqual(
     parseToml(`nav = [\n${navOf('zensical.toml', '[project]\nnav = ["index.md"]')}\n]`).nav[0].MicroSims,
     ['sims/index.md', 'sims/paxos/index.md'],

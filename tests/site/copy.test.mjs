@@ -37,7 +37,8 @@ test('an offline page is under 1 MB plus its typeface, except with the editor', 
 test('it prints an iframe for each sim, with its height and the path for that kind of site', () => {
   for (const [site, prefix] of [
     [newSite(), ''],
-    [newSite('docs', 'site_name: A book'), '/'],
+    [newSite('docs', 'site_url: https://example.org'), '/'],
+    [newSite('docs', 'site_name: A book'), '../'],
     [newSite('docs', 'use_directory_urls: false'), ''],
     [newSite('public'), '/'],
   ]) {
@@ -77,14 +78,14 @@ test("it follows a book's settings, and warns about a folder that the book doesn
   const { stdout } = newSite('text', 'docs_dir: text').attempt('.', '--sims=paxos');
   assert.match(stdout, /Warning: .* "text" instead of "\."/);
   assert.doesNotMatch(stdout, /<iframe/);
-  assert.match(newSite('docs/assets', '').copy('--sims=paxos'), /src="\/assets\/sims\//);
+  assert.match(newSite('docs/assets', 'site_url: https://example.org').copy('--sims=paxos'), /src="\/assets\/sims\//);
   const zensical = newSite();
-  zensical.write('../../zensical.toml', '[project]');
+  zensical.write('../../zensical.toml', '[project]\nsite_url = "https://example.org"');
   assert.match(zensical.copy('--sims=paxos'), /src="\/sims\//);
 });
 
 test('it warns if a book lacks the Markdown extension that its lessons need', () => {
-  const warns = (settings, ...options) => /Warning: add attr_list/.test(newSite('docs', settings).copy('--dry-run', '--sims=paxos', ...options));
+  const warns = (settings, ...options) => /need a Markdown extension.*attr_list/s.test(newSite('docs', settings).copy('--dry-run', '--sims=paxos', ...options));
   assert.ok(warns('site_name: A book', '--lessons'));
   assert.ok(warns('markdown_extensions:\n  - toc\n#  - attr_list\nextra:\n  generator: false', '--answers'));
   assert.ok(!warns('site_name: A book', '--remove=lessons'));

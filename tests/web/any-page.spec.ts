@@ -1,6 +1,5 @@
 // A sim in the boxes, on the servers and after the slips that authors have.
 
-import pageTexts from '../../web/page/texts.json';
 import { expect } from '@playwright/test';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -223,7 +222,7 @@ test.describe('instead of a sim that cannot come, the author’s content and the
   });
 });
 
-test('from a disk the element shows the offline page, and main.html links to it', async ({ page }, info) => {
+test('from a disk the element and main.html show the offline page', async ({ page }, info) => {
   const folder = info.outputPath();
   for (const part of ['shared', 'quorum-calculator']) cpSync(join(ROOT, 'dist/sims', part), join(folder, 'sims', part), { recursive: true });
   writeFileSync(join(folder, 'page.html'), `<meta charset="utf-8">${SCRIPT.replace('/sims', 'sims')}${sim('w="2"', `<p>${OWN}</p>`)}\n`);
@@ -231,7 +230,6 @@ test('from a disk the element shows the offline page, and main.html links to it'
   await simWith(page, { w: 2 });
 
   await page.goto(`file://${folder}${QUORUM}?w=4`);
-  await page.getByRole('link', { name: pageTexts.offline }).click();
   await expect.poll(() => state(page).catch(() => ({}))).toMatchObject({ w: 4 });
 
   rmSync(join(folder, 'sims/quorum-calculator/offline.html'));

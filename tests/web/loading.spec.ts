@@ -110,8 +110,7 @@ test.describe('a sim that can’t run shows its picture and the cause:', () => {
     await expect(page.locator('.still a')).toHaveCount(0); // the offline page needs it too
   });
 
-  test('the page is on a disk or in a sandbox: the offline page is offered', async ({ page }) => {
-    expect(await complaint(page, `file://${dist()}${QUORUM}`)).toContain(words.offline);
+  test('the page is in a sandbox: the offline page is offered', async ({ page }) => {
     await page.route(MODULE, (route) => route.abort()); // as a browser does if the server allows no other origin
     await page.route('**/host.html', (route) =>
       route.fulfill({ contentType: 'text/html', body: `<iframe sandbox="allow-scripts" src="${SITE}${QUORUM}" height="700"></iframe>` }),
@@ -136,13 +135,16 @@ test.describe('a sim that can’t run shows its picture and the cause:', () => {
   });
 });
 
-test('the module may come with a wrong type', async ({ page }) => {
+test('the module may come with a wrong type, and is still downloaded only once', async ({ page }) => {
+  let asked = 0;
   await page.route(MODULE, async (route) => {
+    ++asked;
     const response = await route.fetch();
     await route.fulfill({ response, headers: { ...response.headers(), 'content-type': 'text/plain' } });
   });
   await openSim(page);
   expect(await state(page)).toMatchObject({ n: 5 });
+  expect(asked).toBe(1);
 });
 
 test('a cache has a damaged module: the page fetches it again, and works', async ({ page }) => {

@@ -28,7 +28,8 @@ test("on a dark system, a lesson's snippet stays light in a white page on anothe
     const page = await browser.newPage({ colorScheme: null });
     const lesson = await (await request.get(QUORUM.replace('main.html', 'index.md'))).text();
     const snippet = /```html\n(<iframe.*)/.exec(lesson)![1]!.replace(/src=".*?\/sims\//, `src="${SITE}/sims/`);
-    expect(await isDark(await openHost(page, snippet.replace('color-scheme: light', '')))).toBe(true);
+    expect(snippet).not.toContain(' style='); // React throws on one that is a string
+    expect(await isDark(await openHost(page, snippet.replace('#theme=light', '')))).toBe(true);
     const sim = await openHost(page, snippet);
     expect(await isDark(sim)).toBe(false);
     expect(await sim.evaluate(() => document.fullscreenEnabled)).toBe(true);

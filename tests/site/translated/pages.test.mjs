@@ -43,7 +43,7 @@ for (const tag of TAGS.filter((each) => each !== 'en')) {
         assert.match(element, new RegExp(`\\.${tag}\\.html|main\\.html\\?([^"]*&(amp;)?)?lang=${tag}"|^<micro-sim .* lang="${tag}"|/${tag}/[\\w-]+\\.png`), path);
       }
     }
-    assert.ok(read(`sims/cap-theorem/index.${tag}.html`).includes(`cap-theorem/main.html#lang=${tag}&quot;`), 'the code to copy');
+    assert.ok(read(`sims/cap-theorem/index.${tag}.html`).includes(`cap-theorem/main.html#lang=${tag}&amp;theme=light&quot;`), 'the code to copy');
   });
 
   test(`${tag}: pages have the places and runs of the English ones, and no markup shows`, () => {

@@ -146,8 +146,8 @@ test('the code to copy opens the simulation, the story and the first puzzle, at 
     const text = lessonHtml({ ...SIM, view, story: { steps, recap: RECAP } }, ABOUT).replaceAll('&quot;', '"').replaceAll('&amp;', '&');
     return [...text.matchAll(/&lt;iframe .*main\.html(.*?)".* height="622px"/g)].map(([, fragment]) => fragment);
   };
-  assert.deepEqual(fragments('simulation', [STEP, ...puzzles]), ['', '#story=1', '#figure=1&task=easy']);
-  assert.deepEqual(fragments('story', [STEP, { ...STEP, id: 'challenge' }]), ['#story=0', '', '#figure=1&task=challenge']);
+  assert.deepEqual(fragments('simulation', [STEP, ...puzzles]), ['#theme=light', '#story=1&theme=light', '#figure=1&task=easy&theme=light']);
+  assert.deepEqual(fragments('story', [STEP, { ...STEP, id: 'challenge' }]), ['#story=0&theme=light', '#theme=light', '#figure=1&task=challenge&theme=light']);
 });
 
 test('the code to copy names the public address', (context) => {

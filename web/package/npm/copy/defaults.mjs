@@ -103,6 +103,8 @@ export async function checkDefaults(defaults, sims, files, source) {
   const checked = { bySim: new Map(), effects: [], problems: [] };
   /** What each sim that was asked can set. @type {Map<string, string[]>} */
   const namesBySim = new Map();
+  /** @type {{ title: string, key: string, value: string, problem: string }[]} */
+  const rejected = [];
   for (const { id, title } of sims) {
     const all = defaultsOf(defaults, id);
     const accepted = all.filter(({ name }) => PAGE_PARAMETERS.has(name));
@@ -110,15 +112,20 @@ export async function checkDefaults(defaults, sims, files, source) {
       const { names, results } = tryValues(await startSim(files, source, id), all);
       namesBySim.set(id, names);
       for (const result of results) {
-        const { key, name, value, problem, shown } = result;
-        const remedy = key === name && sims.length > 1 ? ` To set it for one sim, write SIM/${name}=VALUE.` : '';
-        if (problem)
-          checked.problems.push(`${title} can't use ${key}=${value}: ${problem.replace(/\.?$/, '.')}${remedy}`);
-        else checked.effects.push(`${title} - ${shown}`);
-        if (!problem) accepted.push(result);
+        if (result.problem) {
+          rejected.push({ ...result, problem: result.problem, title });
+        } else {
+          accepted.push(result);
+          checked.effects.push(`${title} - ${result.shown}`);
+        }
       }
     }
     checked.bySim.set(id, new URLSearchParams(accepted.map(({ name, value }) => [name, value])));
+  }
+  for (const { title, key, value, problem } of rejected) {
+    const suited = sims.find(({ id }) => checked.bySim.get(id)?.get(key) === value);
+    const remedy = suited ? ` To set it for one sim, write ${suited.id}/${key}=${value}.` : '';
+    checked.problems.push(`${title} can't use ${key}=${value}: ${problem.replace(/\.?$/, '.')}${remedy}`);
   }
   for (const key of Object.keys(defaults).filter((each) => !PAGE_PARAMETERS.has(nameOf(each)))) {
     const asked = [...namesBySim].filter(([id]) => key === nameOf(key) || key === `${id}/${nameOf(key)}`);

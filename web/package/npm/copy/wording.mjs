@@ -2,7 +2,7 @@
 // sims stay as they are. web/common/words.ts lays these tables over the language's own.
 
 import { findNames } from './renaming.mjs';
-import { isLesson, languageOf } from './select.mjs';
+import { INDEX_PAGE, isLesson, languageOf } from './select.mjs';
 import { drawingProblem, requiredValues, rewordingProblem } from './wording-rules.mjs';
 import { sectionId } from './wording-targets.mjs';
 import { entryName, finderOf, fullKey, NOUN_TABLE, readTexts, suggestions } from './wording-texts.mjs';
@@ -118,6 +118,7 @@ export function applyWording(files, sections, copy) {
       files.set(path, rewordLesson(`${files.get(path)}`, replacements, rename));
       labels.set(path, [...new Set([...replacements.keys(), ...oldNames])]);
     }
+    if (language === 'en') rewordIndexPage(files, id, (part) => rewordLesson(part, replacements, rename));
   }
   if (followers.size) changes.add(`Other texts that now use a new name: ${followers.size}. To read them, add --texts.`);
   return { changes: [...changes], problems, targets, labels };
@@ -151,6 +152,18 @@ const lessonsOf = (files, id, language) =>
   [...files.keys()]
     .filter((path) => path.startsWith(`${id}/`) && isLesson(path) && !path.endsWith('.json'))
     .filter((path) => (languageOf(path)[0] ?? 'en') === language);
+
+/**
+ * Rewords the list items and the sections that lead to this sim.
+ * @type {(files: Files, id: string, reword: (part: string) => string) => void}
+ */
+function rewordIndexPage(files, id, reword) {
+  if (!files.has(INDEX_PAGE)) return;
+  const parts = `${files.get(INDEX_PAGE)}`.split(/^(?=- |\d+\. |#+ )/m);
+  /** @param {string} part */
+  const leadsToSim = (part) => part.includes(`(${id}/`) || part.includes(`name="${id}"`);
+  files.set(INDEX_PAGE, parts.map((part) => (leadsToSim(part) ? reword(part) : part)).join(''));
+}
 
 /** Where a lesson names something on the screen: a whole element, or words in bold or in quotation marks. */
 const MENTION =
