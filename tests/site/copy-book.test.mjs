@@ -130,14 +130,19 @@ test('each entry is printed in the form of the list that the book has, and only 
   const nav = ['index.md', { MicroSims: ['sims/index.md', 'sims/paxos/index.md'] }];
   const extra_javascript = ['a.js', 'sims/shared/embed.js'];
   for (const [lists, markdown_extensions] of [
-    [['nav:\n  - index.md', 'markdown_extensions:\n    - toc', 'extra_javascript:\n- a.js'], ['toc', 'attr_list']],
+    [
+      ['nav:\n  - index.md', 'markdown_extensions:\n    - toc', 'extra_javascript:\n- a.js'],
+      ['toc', 'attr_list'],
+    ],
     [['nav:\n- index.md', 'markdown_extensions:\n   toc: {}', 'extra_javascript: [a.js]'], { toc: {}, attr_list: {} }],
     [['nav: [index.md]', 'markdown_extensions:', 'extra_javascript:\n  # Ours\n  - a.js'], ['attr_list']],
   ]) {
     const book = newBook('INHERIT: base.yml', { 'base.yml': lists.join('\n') });
     const report = book.copy('--sims=paxos');
     const pasted = lists.map((list) => {
-      const [, entry] = new RegExp(`your ${list.split(':')[0]} in \\S*base\\.yml.*?:\\n\\n(.*?)\\n\\n`, 's').exec(report);
+      const [, entry] = new RegExp(`your ${list.split(':')[0]} in \\S*base\\.yml.*?:\\n\\n(.*?)\\n\\n`, 's').exec(
+        report,
+      );
       return list.endsWith(']') ? list.replace(']', `, ${entry}]`) : `${list}\n${entry}`;
     });
     assert.deepEqual(parse(pasted.join('\n')), { nav, markdown_extensions, extra_javascript });

@@ -17,7 +17,8 @@ function newBook(wording) {
   return [book, book.copy(`--sims=${ID}`)];
 }
 
-const tablesOf = (book) => JSON.parse(/id="wording-en">(.*?)<\/script>/.exec(book.read(`${ID}/main.html`))?.[1] ?? '{}');
+const tablesOf = (book) =>
+  JSON.parse(/id="wording-en">(.*?)<\/script>/.exec(book.read(`${ID}/main.html`))?.[1] ?? '{}');
 
 test('a new name replaces the mentions of the old one, and nothing else', () => {
   const OTHER_TEXTS = { 'term.virtual_node': 'virtual node, vnode', advice: 'Press Reset.' };
@@ -49,7 +50,10 @@ test('a renamed button and node reach every sentence of a sim and its lesson, an
   const OLD_NAMES = /\bReset\b|(?<![{]|[Vv]irtual |Write a )\b[Nn]odes?\b/;
   for (const table of [ID, 'shared', `lessons/${ID}`]) {
     const sentences = Object.values({ ...json(`dist/sims/shared/languages/en/${table}.json`), ...tables[table] });
-    assert.deepEqual(sentences.filter((sentence) => OLD_NAMES.test(sentence)), []);
+    assert.deepEqual(
+      sentences.filter((sentence) => OLD_NAMES.test(sentence)),
+      [],
+    );
   }
   const prose = book.read(`${ID}/index.md`).replace(/^---\n.*?\n---\n|\]\(.*?\)/gs, '');
   assert.doesNotMatch(prose, OLD_NAMES);
@@ -67,7 +71,8 @@ test("an entry can't drop a value, match a key that looks like a word, or give t
   book.write('wording.json', JSON.stringify({ [ID]: { [setup]: `${TEXTS[setup]} 💾` } }));
   assert.doesNotMatch(book.copy(), /Skipped/);
 
-  for (const text of ['שמור', 'حفظ', 'सहेजें', '❤️', '✅', '𠮷', 'a\u200db']) assert.match(drawingProblem(text), /can't draw/);
+  for (const text of ['שמור', 'حفظ', 'सहेजें', '❤️', '✅', '𠮷', 'a\u200db'])
+    assert.match(drawingProblem(text), /can't draw/);
   for (const text of ['Größe ≤ 5 €', 'Lưu giá', 'Узел', '保存', '저장']) assert.equal(drawingProblem(text), '');
 });
 

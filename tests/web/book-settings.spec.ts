@@ -18,7 +18,11 @@ test.describe.configure({ mode: 'default' });
 let files: Record<string, Buffer>;
 test.beforeAll(() => {
   const folder = mkdtempSync(join(tmpdir(), 'defaults-'));
-  const options = ['--sims=split-brain-scenario', '--offline', '--set=accent=1565c0,balance=1000,withdrawal=700,goals=0'];
+  const options = [
+    '--sims=split-brain-scenario',
+    '--offline',
+    '--set=accent=1565c0,balance=1000,withdrawal=700,goals=0',
+  ];
   execFileSync('node', [join(ROOT, 'web/package/npm/command.mjs'), 'copy', folder, ...options]);
   files = Object.fromEntries(PAGES.map((path) => [path, readFileSync(join(folder, path))]));
   rmSync(folder, { recursive: true });
@@ -35,7 +39,10 @@ async function accountAt(page: Page, url: string): Promise<unknown[]> {
 
 test("the book's accent is there before the main script, unless the URL has its own", async ({ page, site }) => {
   await page.route(/page\.\w+\.js|\.wasm$/, () => {});
-  for (const [query, color] of [['', 'rgb(21 101 192)'], ['?accent=teal', 'rgb(0 128 128)']]) {
+  for (const [query, color] of [
+    ['', 'rgb(21 101 192)'],
+    ['?accent=teal', 'rgb(0 128 128)'],
+  ]) {
     await page.goto(site.address + MAIN + query, { waitUntil: 'commit' });
     await expect(page.locator('html')).toHaveCSS('--control-fill', color!);
     await expect(page.locator('.goals')).toHaveAttribute('hidden');

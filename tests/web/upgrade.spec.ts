@@ -78,7 +78,8 @@ for (const [what, files] of [
 test("a font that once failed isn't taken from the cache", async ({ page }) => {
   missing = /scene-font/;
   await openBook(page);
-  for (const frame of [0, 1]) await expect(page.frameLocator('iframe').nth(frame).locator('.still.instead')).toBeVisible();
+  for (const frame of [0, 1])
+    await expect(page.frameLocator('iframe').nth(frame).locator('.still.instead')).toBeVisible();
   missing = undefined;
   await page.reload();
   await expect.poll(() => runningScripts(page)).toEqual(['old-page', 'old-page']);
@@ -90,7 +91,11 @@ test('a style sheet that is gone for good causes one reload, and no loop', async
   const states = () =>
     page.frames()[1]!.evaluate(async () => {
       await microsim.ready;
-      return [(performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming).type, history.state, 'microsimRetry' in window];
+      return [
+        (performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming).type,
+        history.state,
+        'microsimRetry' in window,
+      ];
     });
   await expect.poll(() => states().catch(() => [])).toEqual(['reload', 'microsim-again', false]);
 });

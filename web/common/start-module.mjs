@@ -15,7 +15,7 @@ function evaluateScript(script) {
   return new Function(...Object.keys(globals), `${script}; return createMicroSims;`)(...Object.values(globals));
 }
 
-/** @type {(files: { wasm: Buffer, script: string, font: Buffer }) => Promise<Engine>} */
+/** @type {(files: { wasm: Buffer<ArrayBuffer>, script: string, font: Buffer }) => Promise<Engine>} */
 export async function startModule({ wasm, script, font }) {
   const module = await WebAssembly.compile(wasm);
   const engine = await evaluateScript(script)({

@@ -17,10 +17,13 @@ import { isColor } from './colors.mjs';
  * @property {string[]} problems
  */
 
-/** The parameters that aren't controls. Each returns what is wrong with a value, or ''. */
+/**
+ * The parameters that aren't controls. Each returns what is wrong with a value, or ''.
+ * @type {Map<string, (value: string) => string>}
+ */
 const PAGE_PARAMETERS = new Map([
-  ['accent', /** @param {string} value */ (value) => (isColor(value) ? '' : 'write a color such as 1565c0 or teal')],
-  ['goals', /** @param {string} value */ (value) => (/^(0|1|true|false)$/.test(value) ? '' : 'write 0 or 1')],
+  ['accent', (value) => (isColor(value) ? '' : 'write a color such as 1565c0 or teal')],
+  ['goals', (value) => (/^(0|1|true|false)$/.test(value) ? '' : 'write 0 or 1')],
 ]);
 
 /** @param {string} key */

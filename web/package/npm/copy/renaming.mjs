@@ -130,7 +130,7 @@ export function findNames(texts, language) {
   const alternatives = [...rules.map(({ pattern }) => `(${pattern})`), ...NOT_PROSE, ...phrases];
   const pattern = new RegExp(alternatives.join('|'), 'gsu');
   /** @type {Rename} */
-  function rename(text, encode = (name) => name) {
+  const rename = (text, encode = (name) => name) => {
     let result = '';
     let end = 0;
     for (const { 0: match, index = 0, ...groups } of text.matchAll(pattern)) {
@@ -139,6 +139,6 @@ export function findNames(texts, language) {
       end = index + match.length;
     }
     return result + renameNouns(text.slice(end), encode);
-  }
+  };
   return { rename, oldNames };
 }
