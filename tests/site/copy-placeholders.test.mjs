@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { SIM_IDS } from '../../web/generator/i18n/tables.mjs';
-import { copy, readRequest } from '../../web/package/npm/copy/command.mjs';
+import { runCopy } from '../../web/package/npm/copy/command.mjs';
 import { isPlaceholder, TEMPLATES, takeApart } from '../../web/package/npm/copy/placeholders.mjs';
 import { newSite } from './new-site.mjs';
 
@@ -28,21 +28,21 @@ for (const name of NAMES) TEMPLATES.add(takeApart(other.at(`bloom-filter/${name}
 
 const newBook = () => bookWith('paxos', 'Two Proposers', 'Show three acceptors – in a row.');
 const copyInto = (book) =>
-  copy('dist/sims', readRequest([book.at('..'), '--sims=paxos'], { sims: SIM_IDS, languages: ['en'] }));
+  runCopy([book.at('..'), '--sims=paxos'], { sims: SIM_IDS, languages: ['en'] }, () => 'dist/sims');
 
-test('untouched placeholders are saved and replaced', () => {
+test('untouched placeholders are saved and replaced', async () => {
   const book = newBook();
   book.write('paxos/paxos.png', 'a screenshot');
   book.write('paxos/index.md', book.read('paxos/index.md').replaceAll('\n', '\r\n')); // as Git does on Windows
   const before = book.files().map((path) => [path, book.read(path)]);
-  const [, backup] = /Saved 4 placeholder files in (.*)\./.exec(copyInto(book));
+  const [, backup] = /Saved 4 placeholder files in (.*)\./.exec(await copyInto(book));
   for (const [path, content] of before) {
     assert.equal(readFileSync(join(backup, path), 'utf8'), content);
     assert.notEqual(book.read(path), content);
   }
 });
 
-test("an edited placeholder is the author's, even with a TODO left in it", () => {
+test("an edited placeholder is the author's, even with a TODO left in it", async () => {
   for (const [name, from, to] of [
     ['index.md', 'TODO', 'TODO: check my exercises'],
     ['index.md', '## Related', '## Related\n\nMy notes'],
@@ -59,12 +59,12 @@ test("an edited placeholder is the author's, even with a TODO left in it", () =>
   const book = newBook();
   const lesson = `${book.read('paxos/index.md')}\nMy exercises\n`;
   book.write('paxos/index.md', lesson);
-  assert.match(copyInto(book), /Saved 2 placeholder files.*Kept your version/s);
+  assert.match(await copyInto(book), /Saved 2 placeholder files.*Kept your version/s);
   assert.equal(book.read('paxos/index.md'), lesson);
 });
 
-test("a placeholder's page is the author's once its script is there", () => {
+test("a placeholder's page is the author's once its script is there", async () => {
   const book = newBook();
   book.write('paxos/paxos.js');
-  assert.throws(() => copyInto(book), /in the way.*\n.*paxos\/main\.html\n/);
+  await assert.rejects(copyInto(book), /in the way.*\n.*paxos\/main\.html\n/);
 });

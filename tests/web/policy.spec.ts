@@ -82,6 +82,7 @@ test('the page loads only its own files, and stores nothing', async ({ page, con
     '/sims/shared/microsims.HASH.js',
     '/sims/shared/page.HASH.css',
     '/sims/shared/page.HASH.js',
+    '/sims/shared/refresh.js',
     '/sims/shared/scene-font.HASH.ttf',
   ]);
   expect(await context.cookies()).toEqual([]);
