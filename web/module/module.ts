@@ -33,9 +33,10 @@ export const fetchFont = (): Promise<ArrayBuffer> => (window.microsimFont ??= do
 
 function hasRules({ sheet }: HTMLLinkElement): boolean {
   try {
-    return !!sheet?.cssRules.length;
+    // The @media rules that addStyles() inserts get into a style sheet that failed, too.
+    return [...(sheet?.cssRules ?? [])].some((rule) => rule instanceof CSSStyleRule);
   } catch {
-    // Chromium throws for a style sheet that failed, but also for every one in a sandboxed frame.
+    // A browser may throw for a style sheet that failed, but also throws for every one in a sandboxed frame.
     return origin === 'null';
   }
 }
