@@ -21,10 +21,9 @@ import { isColor } from './colors.mjs';
  * The parameters that aren't controls. Each returns what is wrong with a value, or ''.
  * @type {Map<string, (value: string) => string>}
  */
-const PAGE_PARAMETERS = new Map([
-  ['accent', (value) => (isColor(value) ? '' : 'write a color such as 1565c0 or teal')],
-  ['goals', (value) => (/^(0|1|true|false)$/.test(value) ? '' : 'write 0 or 1')],
-]);
+const PAGE_PARAMETERS = new Map();
+PAGE_PARAMETERS.set('accent', (value) => (isColor(value) ? '' : 'write a color such as 1565c0 or teal'));
+PAGE_PARAMETERS.set('goals', (value) => (/^(0|1|true|false)$/.test(value) ? '' : 'write 0 or 1'));
 
 /** @param {string} key */
 const nameOf = (key) => key.slice(key.indexOf('/') + 1);

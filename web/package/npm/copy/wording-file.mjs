@@ -72,7 +72,7 @@ function parseSections(text, known) {
     /** @type {Section['entries']} */
     const entries = Object.entries(table).map(([key, sentence]) => {
       if (typeof sentence !== 'string') throw new Error(`"${key}" needs a text in quotation marks`);
-      return [key, sentence.normalize()];
+      return [key, sentence.normalize().trim()];
     });
     return { name, sim, language, entries };
   });
