@@ -91,16 +91,9 @@ test('a student hands in moves and written answers as one text, and a teacher re
   await expect(page.getByLabel(report.results_answer).first()).toHaveValue(answer);
 
   await page.getByRole('link', { name: site['results.title'] }).click();
-<<<<<<< ours
   await expect(page.locator('#tasks li')).toHaveClass(['open', 'open', 'done', 'open', 'done', 'open', 'open', 'done']);
   expect(await page.locator('#tasks .done dd').allInnerTexts()).toEqual([answer, 'Last']);
-  await expect(page.locator('#tasks dt').first()).toHaveText(/^3\. .*“Survive three crashes”.*fewer replicas\?$/);
-=======
-  await expect(row(page).locator('td').nth(1)).toHaveText('1 of 3');
-  await expect(row(page)).toHaveCount(1);
-  expect(await page.locator('#answers dd').allInnerTexts()).toEqual([answer, 'Last']);
-  await expect(page.locator('#answers dt').first()).toHaveText(/^3\. .*“Fool the guarantee”.*stale read\?$/);
->>>>>>> theirs
+  await expect(page.locator('#tasks dt').first()).toHaveText(/^3\. .*“Fool the guarantee”.*stale read\?$/);
   await expect(page.getByText(report.results_practice)).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await copy(page);
