@@ -73,6 +73,10 @@ test("a book's column offers one goal at a time, the last leads to the story, an
 
   await openPlain(page, '?n=3');
   await expect(card(page)).toHaveAttribute('data-state', 'finished');
+  await openDialog(page, 'results');
+  await expect(page.locator('.goals-met')).toContainText(quorum.goal_read_back);
+  await page.goto('/sims/shared/results.html');
+  await expect(page.locator('.goals-met')).toContainText('3 of 3');
   await page.close();
 });
 

@@ -8,6 +8,7 @@ import { loadOtherEngine } from '../module/loading';
 import { meta } from '../module/meta';
 import { language } from '../common/language';
 import { Parameters } from './api/parameters';
+import { bookSettings } from './boot/book';
 import { asWorksheet } from './results/worksheet';
 import { currentScale } from '../screen/scale';
 
@@ -84,7 +85,8 @@ export function answerPrintRequests(engine: Engine): void {
     const sim = url.pathname.split('/').at(-2)!;
     // Render only if both sims are in English, because the other sim's translation isn't loaded.
     if (language() !== 'en' || /&lang=(?!en$)/.test(parameters.displayQuery)) return;
-    const answerWith = (simEngine: Engine) => request.show(renderAside(simEngine, sim, parameters));
+    const answerWith = (simEngine: Engine, page = document) =>
+      request.show(renderAside(simEngine, sim, new Parameters(parameters.query, bookSettings(page))));
     if (sim === meta('microsim')) {
       answerWith(engine);
       request.isAnswered = true;

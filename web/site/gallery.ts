@@ -3,7 +3,7 @@
 import { element, requireElement, setHidden } from '../common/element';
 import { clearPlayed, playedSims, recentWork, watchProgress } from '../common/played';
 import { restartOnErasure } from '../common/restart';
-import { type Outline, progressOf, readOutlines } from './progress-of';
+import { type Outline, progressOf, readOutlines, withoutBonus } from './progress-of';
 import { say } from './say';
 import { startSearch } from './search';
 
@@ -21,7 +21,7 @@ function readStation(outline: Outline) {
     id: outline.id,
     item: requireElement(`[data-sim="${outline.id}"]`),
     step: outline.steps.map((id) => ({ id, isDone: finished.includes(id) })),
-    puzzle: outline.puzzles.map(({ id }) => ({ id, isDone: solved.some((puzzle) => puzzle.id === id) })),
+    puzzle: withoutBonus(outline.puzzles).map(({ id }) => ({ id, isDone: solved.some((puzzle) => puzzle.id === id) })),
   };
 }
 

@@ -9,8 +9,14 @@ export interface Outline {
   id: string;
   title: string;
   steps: string[];
-  puzzles: { id: string; title: string }[];
+  puzzles: { id: string; title: string; isBonus?: true }[];
+  /** A figure's three. */
+  goals?: { id: string; title: string }[];
 }
+
+/** A count such as “2 of 3” leaves out the bonus puzzles, so that it means what it always did. */
+export const withoutBonus = <Puzzle extends { isBonus?: true | undefined }>(puzzles: Puzzle[]): Puzzle[] =>
+  puzzles.filter(({ isBonus }) => !isBonus);
 
 export const readOutlines = (): Outline[] => JSON.parse(document.getElementById('outlines')!.textContent!);
 
@@ -19,16 +25,18 @@ export const readOutlines = (): Outline[] => JSON.parse(document.getElementById(
  * `replay` if it was solved before replays were saved, or in another browser. `restored` has the tasks of a page
  * whose progress comes from a learning platform.
  */
-export function progressOf({ id: sim, steps, puzzles }: Outline, restored: TaskState[] = []) {
+export function progressOf({ id: sim, steps, puzzles, goals = [] }: Outline, restored: TaskState[] = []) {
   const finished = [...finishedSteps(sim), ...restored.filter((task) => task.done).map(({ id }) => id)];
   const solved = [...solvedPuzzles(sim), ...restored.filter((task) => task.solved).map(({ id }) => id)];
   return {
     answers: readAnswers(sim),
     finished: steps.filter((id) => finished.includes(id)),
+    goals: goals.map(({ id, title }) => ({ title, isMet: finished.includes(id) || solved.includes(id) })),
     solved: puzzles
-      .map(({ id, title }) => ({
+      .map(({ id, title, isBonus }) => ({
         id,
         title,
+        isBonus,
         replay: readResult('replay', sim, id),
         wasShown:
           !!readResult('shown', sim, id) || restored.some((task) => task.id === id && task.shown && !task.scored),

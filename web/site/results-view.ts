@@ -5,6 +5,7 @@ import type { Homework, Submission, TaskResult } from '../page/results/code';
 import {
   answerList,
   footnote,
+  goalLine,
   type Result,
   taskReplayUrl,
   say,
@@ -35,14 +36,14 @@ export function showSubmission({ title, tasks }: Submission, path: string): void
   setHidden(requireElement('.fine'), false);
 }
 
-const row = ({ title, steps, puzzles, solved }: Result, index: number): HTMLElement =>
+const row = ({ title, steps, puzzles, solved, goals }: Result, index: number): HTMLElement =>
   element(
     'tr',
     {},
     element('th', { scope: 'row' }, element('i', {}, `${index + 1}`), title),
     element('td', {}, steps),
     element('td', {}, puzzles),
-    element('td', {}, element('div', { className: 'replays' }, ...solved.map(solutionLink))),
+    element('td', {}, element('div', { className: 'replays' }, ...solved.map(solutionLink)), goalLine(goals)),
   );
 
 /** `everySim` includes those that weren't started, since a row has its sim's number. */

@@ -9,10 +9,11 @@ const MAX_TICKS = 2400; // ten minutes, far longer than any step
 /**
  * @typedef {import('../../module/engine').Engine} Engine
  * @typedef {import('../../module/engine').StoryState} StoryState
- * @typedef {{ id: string, title: string, setup: string, question?: string, task?: string, isPuzzle: boolean, result: string, terms: string[], resultTerms: string[], link: string }} Step
+ * @typedef {{ id: string, title: string, setup: string, question?: string, task?: string, isPuzzle: boolean, isBonus?: true, result: string, terms: string[], resultTerms: string[], link: string }} Step
  *   Its sentences can contain **bold** text and [[terms]]. `terms` lists those of the whole step, and `resultTerms` those
  *   of its result. `link` is the query that opens the sim at the result.
- * @typedef {{ steps: Step[], recap: StoryState['recap'] }} Story
+ * @typedef {{ steps: Step[], recap: StoryState['recap'], goals?: Goal[] }} Story
+ * @typedef {{ id: string, title: string }} Goal
  */
 
 /** @type {(engine: Engine) => StoryState | null} */
@@ -23,7 +24,7 @@ const storyState = (engine) => JSON.parse(engine.story());
  * @type {(engine: Engine, id: string) => Generator<Step>}
  */
 export function* playStory(engine, id) {
-  for (const { id: stepId, title, terms, isPuzzle } of listStory(engine, id)?.steps ?? []) {
+  for (const { id: stepId, title, terms, isPuzzle, isBonus } of listStory(engine, id)?.steps ?? []) {
     const name = `Step "${stepId}" of the story of ${id}`;
     let state = waitForPause(engine, name);
     const [setup, question] = [state.sentence, state.answers && state.question];
@@ -38,7 +39,19 @@ export function* playStory(engine, id) {
     const { query } = JSON.parse(engine.link('moment'));
     const result = state.sentence;
     const resultTerms = terms.filter((term) => result.includes(`[[${term}]]`));
-    yield { id: stepId, title, setup, question, task, isPuzzle, result, terms, resultTerms, link: `?${query}` };
+    yield {
+      id: stepId,
+      title,
+      setup,
+      question,
+      task,
+      isPuzzle,
+      isBonus,
+      result,
+      terms,
+      resultTerms,
+      link: `?${query}`,
+    };
     engine.advanceStory(-1);
   }
 }
@@ -46,18 +59,25 @@ export function* playStory(engine, id) {
 /** @type {(engine: Engine, id: string) => Story | undefined} */
 export function readStory(engine, id) {
   const steps = [...playStory(engine, id)];
-  return steps.length ? { steps, recap: storyState(engine).recap } : undefined;
+  return steps.length ? { steps, recap: storyState(engine).recap, goals: goalsOf(engine, id) } : undefined;
+}
+
+/** Only a figure has any. @type {(engine: Engine, id: string) => Goal[] | undefined} */
+function goalsOf(engine, id) {
+  openLink(engine, id, '');
+  return JSON.parse(engine.page()).goals?.all.map((/** @type {Goal} */ { id, title }) => ({ id, title }));
 }
 
 /**
  * Opens a story, and lists what is known of its steps and puzzles without playing them.
- * @type {(engine: Engine, id: string) => { steps: Pick<Step, 'id' | 'title' | 'terms' | 'isPuzzle'>[] } | undefined}
+ * @type {(engine: Engine, id: string) => { steps: Pick<Step, 'id' | 'title' | 'terms' | 'isPuzzle' | 'isBonus'>[], goals?: Goal[] } | undefined}
  */
 export function listStory(engine, id) {
+  const goals = goalsOf(engine, id);
   openLink(engine, id, 'story=1');
   const { steps = [], puzzles = [] } = storyState(engine) ?? {};
   const tasks = [...steps, ...puzzles].map((task, i) => ({ ...task, isPuzzle: i >= steps.length }));
-  return tasks.length ? { steps: tasks } : undefined;
+  return tasks.length ? { steps: tasks, goals } : undefined;
 }
 
 /** Lets wall-clock time pass until the story waits for the reader. */

@@ -7,7 +7,7 @@ import { ENGLISH, joinSentences } from '../i18n/locale.mjs';
 
 /**
  * @typedef {import('./path.mjs').Sim} Sim
- * @typedef {{ title: string, minutes: number, text: string, answer?: string, begin?: string, ownRun?: boolean, isStory?: boolean }} Task
+ * @typedef {{ title: string, minutes: number, text: string, answer?: string, answerId?: string, begin?: string, ownRun?: boolean, isStory?: boolean }} Task
  *   Its sentences are Markdown. `begin` is the query that sets up the sim for it.
  */
 
@@ -43,7 +43,7 @@ export function homework(sim, about, locale, puzzleItem = (_, title) => title) {
   const activities = plainActivities.map((activity) => ({ begin: '', ...activity }));
   if (!sim.story) return activities;
   const say = (name, values) => locale.markdown(`homework.${name}`, values);
-  const [steps, puzzles] = [stepsOf(sim).length, puzzlesOf(sim)];
+  const [steps, puzzles] = [stepsOf(sim).length, puzzlesOf(sim).filter(({ isBonus }) => !isBonus)];
   const story = {
     title: say('story'),
     minutes: steps * MINUTES.step,
@@ -69,16 +69,18 @@ export function homework(sim, about, locale, puzzleItem = (_, title) => title) {
     minutes: MINUTES.explanation,
     text: joinSentences([say('explain_text', { puzzle: locale.prose(puzzle.title) }), explanation.question]),
     answer: explanation.answer,
+    answerId: about.explanation.answerId,
   };
   return [story, solving, explaining, ...activities];
 }
 
 /**
  * Marks a question of a sim's lesson. Its number is its key in storage, so the review questions continue from the tasks.
- * @type {(sim: Sim, number: number, content: string) => string}
+ * A question that has replaced another has an `answerId` instead.
+ * @type {(sim: Sim, key: number | string, content: string) => string}
  */
-export const questionElement = ({ id }, number, content) =>
-  `<micro-question sim="${id}" id="${number}">${content}</micro-question>`;
+export const questionElement = ({ id }, key, content) =>
+  `<micro-question sim="${id}" id="${key}">${content}</micro-question>`;
 
 /** How long the whole lesson takes. @param {Sim} sim */
 export const lessonMinutes = (sim, about = sim.about) =>
@@ -89,7 +91,8 @@ export const outlineOf = (sim) => ({
   id: sim.id,
   title: sim.title,
   steps: stepsOf(sim).map(({ id }) => id),
-  puzzles: puzzlesOf(sim).map(({ id, title }) => ({ id, title })),
+  puzzles: puzzlesOf(sim).map(({ id, title, isBonus }) => ({ id, title, ...(isBonus && { isBonus }) })),
+  ...(sim.story?.goals && { goals: sim.story.goals }),
 });
 
 /** @param {Sim[]} sims */

@@ -239,7 +239,7 @@ function sectionsWithBoxes(sim, about, locale, { heading, simLink }) {
   const taskMarkdown = (task, i) => {
     const [title, text] = [taskTitle(task, i, locale), withSetUp(task, setUpLink(task))];
     if (!task.answer) return `${title}\n\n${text}`;
-    return questionElement(sim, i + 1, locale.markdown('lesson.run', { name: title, sentence: text }));
+    return questionElement(sim, task.answerId ?? i + 1, locale.markdown('lesson.run', { name: title, sentence: text }));
   };
   const review = about.assessment.map(({ question }, i) =>
     questionElement(sim, tasks.length + i + 1, locale.prose(question)),

@@ -174,9 +174,10 @@ function translatedLabels(engine, sim, tag) {
 }
 
 /** A translated story that keeps the English terms and links, so that every language shows a term at the same moment. */
-const translatedStory = (english, { steps, recap }) => ({
+const translatedStory = (english, { steps, recap, goals }) => ({
   steps: english.steps.map(({ terms, resultTerms, link }, i) => ({ ...steps[i], terms, resultTerms, link })),
   recap,
+  goals,
 });
 
 const courseToolFiles = (sim) => [

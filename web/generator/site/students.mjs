@@ -113,8 +113,8 @@ const startingWith = (prefix, table) =>
   Object.fromEntries(Object.entries(table).filter(([key]) => key.startsWith(prefix)));
 
 /** @type {(sim: Sim, task: import('./homework.mjs').Task, i: number, text: string, locale: Locale) => string} */
-function task(sim, { title, minutes, answer }, i, text, locale) {
+function task(sim, { title, minutes, answer, answerId }, i, text, locale) {
   const time = `<span data-aside>${locale.html('lesson.minutes', { minutes })}</span>`;
   const content = `<h3 id="task-${i + 1}">${i + 1}. ${inline(title)} ${time}</h3>${text}`;
-  return `<div class="task">${answer ? questionElement(sim, i + 1, content) : content}</div>`;
+  return `<div class="task">${answer ? questionElement(sim, answerId ?? i + 1, content) : content}</div>`;
 }

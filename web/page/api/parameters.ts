@@ -17,6 +17,7 @@ import { MAX_SCALE, parseScale } from '../../screen/scale';
 import { THEMES, type Theme } from '../../screen/environment';
 import { matchLanguage, languages } from '../../common/language';
 import { parseAccent } from '../boot/accent';
+import { bookSettings } from '../boot/book';
 import type english from './warnings.texts.json';
 
 const DEFAULT_SEED = 1;
@@ -93,8 +94,11 @@ export class Parameters {
   private unknownNamesValues: { unknown: string; known: string } | undefined;
   private urlParams: URLSearchParams;
 
-  /** `search` is the repaired query string from common/url.ts. */
-  constructor(private search: string) {
+  /** `search` is the repaired query string from common/url.ts. `book` has the defaults that lie beneath it. */
+  constructor(
+    private search: string,
+    private readonly book = bookSettings(),
+  ) {
     this.urlParams = new URLSearchParams(search);
     this.seed = this.read('seed', DEFAULT_SEED, 'bad_seed', parseSeed, { most: MAX_SEED });
     this.theme = this.read('theme', 'auto', 'bad_theme', (text) => THEMES.find((theme) => theme === text));
@@ -156,6 +160,7 @@ export class Parameters {
   /** openIn() in pieces, for a caller that plays the run itself (opening.ts). */
   beginOpening(engine: Engine, editor?: ProgramReader): void {
     let query = queryForEngine(this.search);
+    if (this.book.has('goals')) query += `&goals=${this.book.get('goals')}`; // the URL's own comes first, and wins
     let trustsProgram = false;
     const packed = this.urlParams.get('program');
     if (editor && packed !== null) {
@@ -168,7 +173,7 @@ export class Parameters {
         trustsProgram = program.isOwn;
       }
     }
-    engine.beginOpening(query, '', trustsProgram);
+    engine.beginOpening(query, `${this.book}`, trustsProgram);
   }
 
   finishOpening(engine: Engine, isWhole: boolean): void {

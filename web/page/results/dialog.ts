@@ -8,12 +8,22 @@ import { localizedPage } from '../../common/language';
 import { watchProgress } from '../../common/played';
 import { puzzlesOf, storyOf } from '../../common/read-engine';
 import { hasUnsavedWork } from '../../common/storage';
-import type { TaskState } from '../../module/engine';
+import type { Page, TaskState } from '../../module/engine';
 import { type Outline, progressOf } from '../../site/progress-of';
 import type { HelpContent } from '../help/content';
 import { createEraser } from './eraser';
 import { keepAnswer, keepName } from './fields';
-import { answerList, fieldWords, footnote, isInForeignFrame, resultOf, say, solutionLink, summary } from './report';
+import {
+  answerList,
+  fieldWords,
+  footnote,
+  goalLine,
+  isInForeignFrame,
+  resultOf,
+  say,
+  solutionLink,
+  summary,
+} from './report';
 
 /** The id of the dialog's own answer box. The student page's boxes have numbers. */
 const WRITTEN = 'written';
@@ -21,8 +31,16 @@ const WRITTEN = 'written';
 function outlineOf({ sim, engine, title }: HelpContent): Outline {
   engine.visit(1); // the page's own story may be hidden
   const story = storyOf(engine)!;
+  engine.setView('simulation');
+  const { goals } = JSON.parse(engine.page()) as Page;
   engine.comeBack();
-  return { id: sim.id, title, steps: story.steps.map(({ id }) => id), puzzles: puzzlesOf(story) };
+  return {
+    id: sim.id,
+    title,
+    steps: story.steps.map(({ id }) => id),
+    puzzles: puzzlesOf(story),
+    goals: goals?.all ?? [],
+  };
 }
 
 /** A scored page may have been given progress that this browser has never seen. */
@@ -87,6 +105,7 @@ async function ownParts(content: HelpContent): Promise<(HTMLElement | string)[]>
     warning,
     ...assignmentLinks(outline.id),
     element('p', {}, element('b', {}, summary(result))),
+    goalLine(result.goals),
     element('ul', {}, ...puzzles),
     element('p', { className: 'quiet' }, footnote(result.solved)),
     lessonAnswers,

@@ -3,7 +3,7 @@
 import { attempt } from '../../common/attempt.mjs';
 import { element, newTabLink } from '../../common/element';
 import { createTranslator, language, locale } from '../../common/words';
-import { type Outline, progressOf } from '../../site/progress-of';
+import { type Outline, progressOf, withoutBonus } from '../../site/progress-of';
 import type { Homework, TaskResult } from './code';
 import type { FieldWords } from './fields';
 import { latestPrograms } from './programs';
@@ -36,16 +36,17 @@ export const programsAsAnswers = (replays: string[]) =>
 
 /** `pageUrl` is the sim's page, which plays the replays. */
 export function resultOf(outline: Outline, pageUrl: string, progress = progressOf(outline)) {
-  const { finished, solved } = progress;
+  const { finished, solved, goals } = progress;
   const programs = outline.id === 'write-a-node' ? programsAsAnswers(solved.map(({ replay }) => replay)) : [];
   const answers = [...progress.answers, ...programs];
   return {
     id: outline.id,
     title: outline.title,
-    isStarted: finished.length + solved.length + answers.length > 0,
+    isStarted: finished.length + solved.length + answers.length > 0 || goals.some(({ isMet }) => isMet),
     steps: say('results_share', { part: finished.length, whole: outline.steps.length }),
-    puzzles: say('results_share', { part: solved.length, whole: outline.puzzles.length }),
+    puzzles: say('results_share', { part: withoutBonus(solved).length, whole: withoutBonus(outline.puzzles).length }),
     finished,
+    goals,
     solved: solved.map(({ id, title, replay, wasShown }) => ({
       id,
       replay,
@@ -71,6 +72,17 @@ export const total = (results: Result[]): string =>
   });
 
 export const summary = ({ title, steps, puzzles }: Result): string => say('results_sim', { title, steps, puzzles });
+
+/** Names the goals of a figure that are met, if any. */
+export function goalLine(goals: Result['goals']): HTMLElement | '' {
+  const met = goals.flatMap(({ title, isMet }) => (isMet ? title : []));
+  if (!met.length) return '';
+  const titles = new Intl.ListFormat(locale(), { type: 'unit' }).format(
+    met.map((title) => say('results_goal', { title })),
+  );
+  const values = { met: met.length, count: goals.length, titles };
+  return element('p', { className: 'goals-met' }, say('results_goals', values));
+}
 
 export const footnote = (solutions: { wasShown: boolean }[]): string =>
   solutions.some(({ wasShown }) => wasShown) ? `* ${say('results_shown')}` : '';

@@ -56,7 +56,10 @@ function fitsItsLesson(section: Section, lessons: Lesson[]): boolean {
   const { lesson, puzzles, answers } = compareWithLesson(section, lessons);
   if (!lesson) return true; // it gets no grade anyway
   // An unrecognized puzzle may be one that would then count as not handed in.
-  if (puzzles.length !== lesson.puzzles.length) return false;
+  const expected = lesson.puzzles.filter(
+    ({ title, isBonus }) => !isBonus || puzzles.some((each) => each.title === title),
+  );
+  if (puzzles.length !== expected.length) return false;
   const hasUnanswered = answers.some(({ answer }) => !answer);
   if (hasUnanswered && answers.some(mayHideTask)) return false;
   // Rendered Markdown may renumber the questions. Those without a number come last.

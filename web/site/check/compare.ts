@@ -1,5 +1,6 @@
 // Compares a hand-in with the lesson: which puzzles need a replay, and which puzzles and questions it leaves out.
 
+import { withoutBonus } from '../progress-of';
 import { type Link, readLink, splitAtUrls } from './links';
 import type { Outcome } from './outcome';
 import type { Answer, Claim, Section } from './parse';
@@ -13,7 +14,7 @@ interface Titled {
 
 /** One of this copy's sims, as the generator embeds it in the results page. */
 export interface Lesson extends Titled {
-  puzzles: Titled[];
+  puzzles: (Titled & { isBonus?: true })[];
   /** The tasks that ask for a written answer. */
   questions: { number: number; title: string }[];
   /** Relative to the page. */
@@ -83,7 +84,7 @@ export function compareWithLesson(section: Section, lessons: Lesson[]): Work {
     return { ...common, title, puzzles, answers };
   }
   const listed = claims.map((claim) => puzzleOf(claim, lesson, lessons));
-  const unlisted = lesson.puzzles
+  const unlisted = withoutBonus(lesson.puzzles)
     .filter((puzzle) => !listed.some((each) => each.title === puzzle.title))
     .map(
       (puzzle): Puzzle => ({

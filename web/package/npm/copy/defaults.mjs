@@ -73,7 +73,7 @@ function startSim(files, source, id) {
  * @type {(engine: import('../../../module/engine').Engine, values: Default[]) => import('../../../module/engine').OpenedUrl}
  */
 function open(engine, values) {
-  engine.beginOpening(values.map(({ name, value }) => `${name}=${encodeURIComponent(value)}`).join('&'), false);
+  engine.beginOpening(values.map(({ name, value }) => `${name}=${encodeURIComponent(value)}`).join('&'), '', false);
   return JSON.parse(engine.finishOpening());
 }
 
