@@ -1,6 +1,7 @@
 // A figure's goal card, played in the Quorum Calculator. tests/sims/goals.cpp has what holds for all five.
 
 import quorum from '../../sims/quorum_calculator/texts.json';
+import early from '../../web/page/boot/early.texts.json';
 import texts from '../../web/page/story/story.texts.json';
 import { expect, type Page, test } from './shared-tab';
 import { button, commands, openDialog, openPlain, settle, state, switchTo, untilReady, widget } from './sim';
@@ -67,7 +68,7 @@ test("a book's column offers one goal at a time, the last leads to the story, an
   await solve(page, 'survive');
   await button(page, texts.goal_next).click();
   await solve(page, 'rewind');
-  await page.locator('.card .primary', { hasText: texts.story_play }).click();
+  await page.locator('.card .primary', { hasText: early.story_play }).click();
   await expect(inGoal(page)).toHaveCount(0);
   await expect(page.locator('.card .title')).toHaveText(quorum.write_title);
 

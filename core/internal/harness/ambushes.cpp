@@ -69,7 +69,7 @@ bool Ambushes::is_cue(const Act& act, const Observer& observer) {
   if (contains(cut_off_, act.node)) return false;
   // A cue that this protocol never gives would hold up the whole chain.
   const bool is_overdue = cluster_.now() - watches_from_ > 100 * test_.options.pace;
-  if ((cues & (is_overdue ? Act::any : ambush.cues)) == 0) return false;
+  if ((cues & (is_overdue ? unsigned{Act::any} : ambush.cues)) == 0) return false;
   if (ambush.acts_to_skip == 0) return true;
   --ambush.acts_to_skip;
   return false;
