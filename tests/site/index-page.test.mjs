@@ -20,6 +20,15 @@ test('the five get a 75-minute class and a 30-minute homework', () => {
   assert.deepEqual(numbers(pageFor(SPECIFIED), /^## .*?(\d+)/gm), [75, 30]);
 });
 
+test("the five's homework has no puzzle that the class played as a goal", () => {
+  const assigned = [...pageFor(SPECIFIED).matchAll(/<micro-sim name="(.+?)" task="(.+?)"/g)];
+  assert.equal(assigned.length, SPECIFIED.length);
+  for (const [, id, task] of assigned) {
+    const [, goals] = /\.tasks = \{(.+?)\}/.exec(readFileSync(`sims/${id.replaceAll('-', '_')}/goals.cpp`, 'utf8'));
+    assert.ok(!goals.includes(`"${task}"`), `${id}: ${task}`);
+  }
+});
+
 test('any choice of sims gets a class that adds up, and a puzzle and a question from each of its first five', () => {
   for (const ids of [['write-a-node'], ['paxos', 'cap-theorem'], SPECIFIED, ALL]) {
     for (const language of Object.keys(contents.languages)) {

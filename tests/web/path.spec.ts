@@ -56,11 +56,10 @@ test('each recap ends with the problem that the next sim solves, and leads there
 });
 
 for (const [width, height] of [[1366, 700], [390, 664]] as const) {
-  test(`at ${width} px, each figure leads to the next in the reader's language, and the last one to the chapter`, async ({ page }) => {
+  test(`at ${width} px, each figure leads to the class plan's next one in the reader's language, and the last one to the chapter`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const figures = PATH.filter(({ id }) => SPECIFIED.includes(id));
-    await page.goto(`/sims/${figures[0]!.id}/main.html?lang=de`);
-    for (const { id } of figures) {
+    await page.goto(`/sims/${SPECIFIED[0]}/main.html?lang=de`);
+    for (const id of SPECIFIED) {
       await expect(page).toHaveURL(`/sims/${id}/main.html?lang=de`);
       await untilReady(page);
       if (width === 390) await page.locator('.dots').click();

@@ -106,12 +106,12 @@ test('the minutes are the sum of the activities', () => {
 });
 
 test('a lesson with a story starts with its steps, its puzzles and the explanation of one', () => {
-  const puzzles = ['easy', 'survive'].map((id) => ({ ...STEP, id, title: `Puzzle ${id}`, isPuzzle: true }));
+  const puzzles = ['easy', 'resize'].map((id) => ({ ...STEP, id, title: `Puzzle ${id}`, isPuzzle: true }));
   const sim = { ...SIM, story: { steps: [STEP, ...puzzles], recap: RECAP } };
   const text = answerKeyHtml(sim, { ...ABOUT, explanation });
-  assert.match(text, /1\. Play the story.*task=easy.*task=survive.*3\. Explain.*“Puzzle survive”.*4\. First.*5\. Second/s);
+  assert.match(text, /1\. Play the story.*task=easy.*task=resize.*3\. Explain.*“Puzzle resize”.*4\. First.*5\. Second/s);
   assert.match(text, /34 minutes/);
-  assert.throws(() => answerKeyHtml(sim, { ...ABOUT, explanation: { ...explanation, puzzle: 'gone' } }), /"gone"; expected one of easy, survive/);
+  assert.throws(() => answerKeyHtml(sim, { ...ABOUT, explanation: { ...explanation, puzzle: 'gone' } }), /"gone"; expected one of easy, resize/);
 });
 
 test('answers are folded', () => {
@@ -127,6 +127,15 @@ test('only the answer key has answers, and only the other forms have answer boxe
     for (const answer of ['The same.', 'It is so.', 'It is not.', 'Yes: a ', 'class="answer"']) assert.ok(key.includes(answer) && !text.includes(answer), answer);
     const ids = [...text.matchAll(/<micro-question sim="quorum-calculator" id="(\d)">/g)].map(([, id]) => Number(id));
     assert.deepEqual(ids, [3, 4, ...ABOUT.assessment.map((_, i) => 5 + i)]);
+  }
+});
+
+test("only the answer key answers the class plan's question, for every sim on the path", () => {
+  const letters = (markup) => markup.replace(/<[^>]*>|&#?\w+;|[^a-z]/gi, '');
+  for (const { id, question, answer } of json('shell-html/data/path.json').flatMap(({ sims }) => sims)) {
+    const sim = { ...SIM, id };
+    assert.ok(letters(answerKeyHtml(sim, ABOUT)).includes(letters(`${question} Answer ${answer}`)), id);
+    for (const text of [lessonMarkdown(sim, ABOUT), lessonHtml(sim, ABOUT)]) assert.ok(!letters(text).includes(letters(answer)), id);
   }
 });
 

@@ -25,6 +25,9 @@ export function siteTable() {
       withPrefix(`incident.${id}`, { where, title, question }),
     ),
     ...json('shell-html/data/path.json').map(({ id, title }) => [`part.${id}.title`, title]),
+    ...json('shell-html/data/path.json').flatMap(({ sims }) =>
+      sims.flatMap(({ id, answer }) => withPrefix(`path.${id}`, { answer })),
+    ),
     ...conceptData().flatMap(conceptEntries),
   ]);
 }

@@ -1,13 +1,14 @@
 // Renders the front page: a live cluster, the five figures, the path and search. The incidents, the glossary and the
 // list of lesson plans are on it too, and appear when a link leads to them.
 
+import { SPECIFIED } from '../../package/npm/copy/select.mjs';
 import { lessonMinutes, outlinesScript } from './homework.mjs';
 import { escapeHtml } from '../common/template.mjs';
 import { sceneHtml } from '../images/scenes.mjs';
 import { conceptLinks, coverShot, loadConcepts } from './concepts.mjs';
 import { figureIcon } from './figure-icons.mjs';
 import { incidentCard, loadIncidents } from './incidents.mjs';
-import { FIGURE_IDS, pathSections, requireSim } from './path.mjs';
+import { pathSections, requireSim } from './path.mjs';
 import { searchIndex } from './search-index.mjs';
 
 /** The sim beside the heading. Its first step breaks a database with one stroke. */
@@ -21,7 +22,7 @@ export function gallery(sims, locale) {
   const live = requireSim(sims, LIVE_SIM);
   const figureLink = (template, { id, title }) =>
     locale.fill(template, { id, title, shortTitle: locale.say(`gallery.short.${id}`), icon: figureIcon(id) }).trim();
-  const isFigure = ({ id }) => FIGURE_IDS.includes(id);
+  const isFigure = ({ id }) => SPECIFIED.includes(id);
   const stations = ({ id, title, color, sims: members }) =>
     members.map((sim, i) =>
       locale.fill('station.html', {
@@ -39,6 +40,7 @@ export function gallery(sims, locale) {
     firstId: ordered[0].id,
     figures: ordered
       .filter(isFigure)
+      .sort((a, b) => SPECIFIED.indexOf(a.id) - SPECIFIED.indexOf(b.id))
       .map((sim) => figureLink('figure-link.html', sim))
       .join('\n'),
     liveId: live.id,

@@ -1,13 +1,13 @@
 // The pieces of a book's index page: its sims, a plan for one class, and a homework. The copy command puts them together
 // (web/package/npm/copy/index-page.mjs). Authors copy the homework, so it uses nothing that they couldn't.
 
+import { SPECIFIED } from '../../package/npm/copy/select.mjs';
 import { asTyped } from '../common/markdown.mjs';
 import { escapeHtml } from '../common/template.mjs';
 import { joinSentences } from '../i18n/locale.mjs';
 import { localizedPath } from '../i18n/page-language.mjs';
 import { completeTable } from '../i18n/tables.mjs';
 import { puzzleMinutes, puzzlesOf, titleKey } from './homework.mjs';
-import { FIGURE_IDS } from './path.mjs';
 
 /**
  * @typedef {import('../i18n/locale.mjs').Locale} Locale
@@ -48,14 +48,32 @@ export function indexPieces(sims, locale) {
 /** @type {(title: string, minutes: number, text: string, locale: Locale) => string} */
 const step = (title, minutes, text, locale) => asTyped(locale.markdown('index.step', { title, minutes, text }));
 
+/**
+ * What the class does with a sim. A figure whose goals leave part of its question open has directions of its own.
+ * @type {(id: string, locale: Locale) => string}
+ */
+function directions(id, locale) {
+  if (!SPECIFIED.includes(id)) return locale.markdown('index.play_story');
+  const own = `index.play.${id}`;
+  return locale.markdown(own in locale.words ? own : 'index.play_goals');
+}
+
+/**
+ * The class has already played a figure's goals, and the puzzle that its lesson explains is never one of them.
+ * @param {import('./path.mjs').PathEntry} sim
+ */
+function homeworkPuzzle(sim) {
+  const puzzles = puzzlesOf(sim);
+  return SPECIFIED.includes(sim.id) ? puzzles.find(({ id }) => id === sim.about.explanation.puzzle) : puzzles[0];
+}
+
 /** @type {(sim: import('./path.mjs').PathEntry, locale: Locale) => IndexPieces['sims'][string]} */
 function simPieces(sim, locale) {
   const { id, about } = sim;
   const title = locale.prose(sim.title);
   const lesson = `${SIMS}${id}/${locale.isEnglish ? 'index.md' : localizedPath('index.html', locale.tag)}`;
   const page = `${SIMS}${id}/main.html${locale.isEnglish ? '' : `?lang=${locale.tag}`}`;
-  const playing = locale.markdown(FIGURE_IDS.includes(id) ? 'index.play_goals' : 'index.play_story');
-  const [puzzle] = puzzlesOf(sim);
+  const puzzle = homeworkPuzzle(sim);
   const puzzleTitle = completeTable(id, locale.tag)[titleKey(puzzle)];
   const language = locale.isEnglish ? '' : ` lang="${locale.tag}"`;
   const task = [
@@ -66,7 +84,12 @@ function simPieces(sim, locale) {
   const item = locale.markdown('lesson.run', { name: `[${title}](${lesson})`, sentence: locale.prose(about.sentence) });
   return {
     item: asTyped(`- ${item}`),
-    step: step(`[${title}](${page})`, MINUTES.sim, joinSentences([locale.prose(sim.question), playing]), locale),
+    step: step(
+      `[${title}](${page})`,
+      MINUTES.sim,
+      joinSentences([locale.prose(sim.question), directions(id, locale)]),
+      locale,
+    ),
     task: asTyped(task.join('\n\n')),
     inClass: MINUTES.sim,
     atHome: puzzleMinutes(puzzle) + MINUTES.reviewQuestion,

@@ -274,6 +274,16 @@ function sectionsWithAnswers(sim, plainAbout, locale, { heading, simLink }) {
   ];
   const withSimLink = (words, part) =>
     joinSentences([words, linkShowsResult(part) && say('see_it', {}, { sim: simLink(withReplay(part.begin)) })]);
+  /** A book's class plan asks the sim's question from the learning path. */
+  const classQuestion = () => {
+    const [question, answer] = [locale.shared[`path.${sim.id}`], locale.words[`path.${sim.id}.answer`]];
+    if (!answer) return [];
+    return [
+      `### ${heading('class_question')}`,
+      locale.prose(question),
+      answerBlock('lesson.answer', locale.prose(answer)),
+    ];
+  };
   const pages = { students: 'students.html', sheet: 'sheet.html', results: RESULTS_URL };
   return [
     say('activities_intro', { minutes: lessonMinutes(sim, about) }, pages),
@@ -286,6 +296,7 @@ function sectionsWithAnswers(sim, plainAbout, locale, { heading, simLink }) {
       `**${i + 1}.** ${each.question}`,
       answerBlock('lesson.answer', withSimLink(each.answer, each)),
     ]),
+    ...classQuestion(),
     ...(sim.story ? [`## ${heading('story')}`, say('story_intro'), storyboard(sim, locale, simLink)] : []),
   ].join('\n\n');
 }

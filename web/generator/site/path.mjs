@@ -1,7 +1,6 @@
 // The learning path (shell-html/data/path.json): the one order of the sims, which the front page, the recaps, the
 // lessons and the chapter follow.
 
-import { SPECIFIED } from '../../package/npm/copy/select.mjs';
 import { ENGLISH } from '../i18n/locale.mjs';
 import { json } from '../common/files.mjs';
 import { completeTable, SIM_IDS } from '../i18n/tables.mjs';
@@ -13,7 +12,7 @@ import { completeTable, SIM_IDS } from '../i18n/tables.mjs';
  * @property {string} moduleName  in the sim's folder
  * @property {string} scriptName  of Emscripten's script, in the shared folder
  * @property {object[]} controls
- * @property {{ sentence: string, assessment: { question: string }[], runs: import('../images/scenes.mjs').Run[] }} about
+ * @property {{ sentence: string, explanation?: { puzzle: string }, assessment: { question: string }[], runs: import('../images/scenes.mjs').Run[] }} about
  * @property {import('../engine/story.mjs').Story} [story]
  * @property {{ id: string, title: string }[]} [experiments]
  * @property {string} [transcript]  the output of its lab
@@ -23,11 +22,6 @@ import { completeTable, SIM_IDS } from '../i18n/tables.mjs';
  * @typedef {Sim & { question: string, aliases?: string[] }} PathEntry  `aliases` are other names that people search for.
  * @typedef {{ previous?: PathEntry, next?: PathEntry }} Neighbors
  */
-
-/** The five specified sims, which open as figures, in the order of the path and the chapter. */
-export const FIGURE_IDS = json('shell-html/data/path.json')
-  .flatMap(({ sims }) => sims.map(({ id }) => id))
-  .filter((id) => SPECIFIED.includes(id));
 
 /**
  * The sections of the learning path. Sims that the file doesn't list go in a final section, and sims that
