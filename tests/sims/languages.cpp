@@ -282,7 +282,7 @@ TEST_CASE("In another language a run has the same links, and the same states but
       INFO(sim->id << " " << english[i].first);
       REQUIRE(other[i].first == english[i].first);
       // Each language groups digits in its own way, and unmasked() drops its separators.
-      static const std::regex separator{R"((\$\d+),(?=\d{3}))"};
+      static const std::regex separator{R"(([$ ]\d+),(?=\d{3}))"};
       REQUIRE(unmasked(other[i].second) == std::regex_replace(english[i].second, separator, "$1"));
     }
   }

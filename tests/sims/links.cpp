@@ -45,9 +45,9 @@ TEST_CASE("No migration touches a handwritten link that has only today's names",
   }
 }
 
-TEST_CASE("A puzzle ignores an author's setting that it locks", "[links][cross-sim]") {
+TEST_CASE("A puzzle keeps the times and policies that it relies on", "[links][cross-sim]") {
   const Sim& sim = *find_sim("split-brain-scenario");
-  const auto session = play::open(sim, "?task=depose&balance=1000");
+  const auto session = play::open(sim, "?task=depose&timeout=3&promotion=bully");
   CHECK(play::state(session->model()) == play::state(play::open(sim, "?task=depose")->model()));
   CHECK_FALSE(session->tasks().status().is_final());
 }

@@ -14,9 +14,9 @@ void HeadStart::give(NodeId favorite, std::vector<NodeId> rivals, Time after) {
 
 void HeadStart::follow(const Observer& observer) {
   if (are_paused_) {
-    const bool has_timed_out = std::ranges::any_of(observer.acts(), [this](const Act& act) {
-      return act.node == favorite_ && !act.has_heard;
-    });
+    const bool has_timed_out =
+        std::any_of(observer.acts().begin(), observer.acts().end(),
+                    [this](const Act& act) { return act.node == favorite_ && !act.has_heard; });
     Time last_arrival = 0;
     for (const Envelope& message : observer.sent()) {
       if (message.from == favorite_) last_arrival = std::max(last_arrival, message.arrives_at);

@@ -25,7 +25,9 @@ std::vector<Step> draw_mix(const ProtocolTest& test, Generator& rng) {
     enable({Step::Kind::operation, which}, 0.8, 6);
   }
   for (const Fault fault : all_faults) {
-    if (!is_enabled(fault, test) || std::ranges::count(lasting_faults, fault) > 0) continue;
+    if (!is_enabled(fault, test) ||
+        std::count(std::begin(lasting_faults), std::end(lasting_faults), fault) > 0)
+      continue;
     enable({Step::Kind::fault, static_cast<std::size_t>(fault)}, 0.5, 3);
   }
   enable({Step::Kind::restart}, 0.8, 4);

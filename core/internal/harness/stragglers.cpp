@@ -36,9 +36,9 @@ void Stragglers::follow(const Observer& observer) {
     if (trap_.messages == 0 || !is_meant || message.is_lost) continue;
     // Holding every message would only stall the cluster, as a partition does. One that follows a
     // sync is likely to be a vote or an acknowledgment, and not just a heartbeat.
-    const bool follows_sync = std::ranges::any_of(observer.acts(), [&](const Act& act) {
-      return act.node == message.from && (act.cues & Act::syncs) != 0;
-    });
+    const bool follows_sync = std::any_of(
+        observer.acts().begin(), observer.acts().end(),
+        [&](const Act& act) { return act.node == message.from && (act.cues & Act::syncs) != 0; });
     if (bernoulli(rng_, follows_sync ? 0.8 : 0.35)) hold(message);
   }
 }

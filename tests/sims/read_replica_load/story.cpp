@@ -52,7 +52,7 @@ TEST_CASE("Read Replicas: each task describes what the learner did", "[read-repl
                         {"calm", "add-replica add-replica +9000", texts::calm_result_scaled},
                         {"calm", "admit-2000 +100 admit-8000 +6000", texts::calm_too_soon}});
   CHECK(play::correct_answer(sim, "grow") == texts::grow_answer_2);
-  CHECK(play::correct_answer(sim, "bulk").view() == "4000");
+  CHECK(play::correct_answer(sim, "bulk").view() == "4,000");
   CHECK(play::correct_answer(sim, "spike") == texts::spike_answer_2);
   const ReadReplicaLoad cluster{1};
   CHECK_THAT(cluster.peak_rate(3), WithinAbs(10'000, 1e-6));

@@ -92,6 +92,7 @@ TEST_CASE("A version or a retired name gives today's moves their earlier meaning
 
 TEST_CASE("A saved scenario ends where it does today", "[migrations]") {
   const std::string scenario = "seed=1&do=add-node@0&at=";
-  CHECK(migrated_query("consistent-hash-ring", scenario + "3.2&play=1") == scenario + "3.6&play=1");
+  CHECK(migrated_query("consistent-hash-ring", scenario + "3.2&play=1") ==
+        scenario + "3.6&play=1&nodes=5&keys=10&layout=hashed");
   CHECK(migrated_query("consistent-hash-ring", scenario + "3.2") == scenario + "3.2");
 }
