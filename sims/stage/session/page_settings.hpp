@@ -1,16 +1,17 @@
 #pragma once
-// Works out the settings that each run of a page starts from. Nothing else does, and none is ever made
-// as a move. There are three layers, of which the later ones win:
+// The settings that each run of a page starts from. None is ever made as a move. There are
+// three layers, of which the later ones win:
 //
 //                      1. the sim's   2. the author's              3. what it states
 //   Simulation view    defaults       all settings
 //   a task             defaults       the example, and whatever    Task::settings
 //                                     can't affect its goal
 //   a link             defaults       the example, unless the      its parameters
-//                                     link has a run
+//                                     link has a run, or is from Share
 //
 // The author's *example* is the amounts and names in Story::authors_example. Whatever else a task or a link
-// doesn't state, it expects at its default. url_settings.hpp reads layers 2 and 3 from a URL.
+// doesn't state, it expects at its default. read_url_settings() works out the first and
+// the last row once, when the page opens, and for_task() the one between.
 
 #include "stage/model/sim.hpp"
 #include "stage/model/task.hpp"
