@@ -64,7 +64,8 @@ function directions(id, locale) {
  */
 function homeworkPuzzle(sim) {
   const puzzles = puzzlesOf(sim);
-  return SPECIFIED.includes(sim.id) ? puzzles.find(({ id }) => id === sim.about.explanation.puzzle) : puzzles[0];
+  const wanted = SPECIFIED.includes(sim.id) ? sim.about.explanation?.puzzle : undefined;
+  return puzzles.find(({ id }) => id === wanted) ?? puzzles[0];
 }
 
 /** @type {(sim: import('./path.mjs').PathEntry, locale: Locale) => IndexPieces['sims'][string]} */
