@@ -69,9 +69,9 @@ test("the iframes and the lessons follow the textbook's order, and embed code ha
 
 test('a figure leads to the next one only if the copy has it, and never to the chapter', () => {
   const site = newSite();
-  site.copy('--sims=quorum-calculator,consistent-hash-ring,gossip-protocol-spread');
+  site.copy('--sims=quorum-calculator,split-brain-scenario,consistent-hash-ring');
   const next = (id) => /<a class="next" href="(.*?)"/.exec(site.read(`${id}/main.html`))?.[1];
-  assert.deepEqual(['quorum-calculator', 'consistent-hash-ring', 'gossip-protocol-spread'].map(next), ['../consistent-hash-ring/main.html', undefined, undefined]);
+  assert.deepEqual(['quorum-calculator', 'split-brain-scenario', 'consistent-hash-ring'].map(next), ['../split-brain-scenario/main.html', undefined, undefined]);
 });
 
 test("it follows a book's settings, and warns about a folder that the book doesn't publish", () => {

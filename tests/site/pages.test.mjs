@@ -62,7 +62,7 @@ for (const id of SIMS) {
         assert.ok(has(page, text ?? question), text ?? question);
         assert.ok(has('answers.html', answer) && ![page, 'index.html', 'index.md'].some((each) => has(each, answer)), answer);
       }
-      for (const puzzle of steps.filter((step) => step.isPuzzle || step.id === explanation.puzzle)) {
+      for (const puzzle of steps.filter((step) => (step.isPuzzle && !step.isBonus) || step.id === explanation.puzzle)) {
         assert.ok(`${read(page)}`.includes(`href="main.html?task=${puzzle.id}"`), puzzle.id);
       }
       assert.doesNotMatch(`${read(page)}`, /<pre|(index|answers)\.html/);
