@@ -37,8 +37,9 @@ export function migratePlay(engine: MigratingEngine, play: Command[]): MigratedC
     return run.map((command, i) => {
       if (command[0] === 'advance') return unchanged(command);
       const commands = command[1] === 'question' ? migrateQuestion(command) : replacements[i]!;
-      if (commands.length !== 1 || write(commands[0]!) !== write(command)) return { commands, isRetired: false };
-      return retired.has(command[1]) ? { commands: [], isRetired: true } : unchanged(command);
+      if (commands.some(([, id]) => retired.has(id as string))) return { commands: [], isRetired: true };
+      const isSame = commands.length === 1 && write(commands[0]!) === write(command);
+      return isSame ? unchanged(command) : { commands, isRetired: false };
     });
   }
 
