@@ -24,7 +24,7 @@ const storyState = (engine) => JSON.parse(engine.story());
  * @type {(engine: Engine, id: string) => Generator<Step>}
  */
 export function* playStory(engine, id) {
-  for (const { id: stepId, title, terms, isPuzzle, isBonus } of listStory(engine, id)?.steps ?? []) {
+  for (const { id: stepId, title, terms, isPuzzle, isBonus } of openStory(engine, id)) {
     const name = `Step "${stepId}" of the story of ${id}`;
     let state = waitForPause(engine, name);
     const [setup, question] = [state.sentence, state.answers && state.question];
@@ -68,16 +68,24 @@ function goalsOf(engine, id) {
   return JSON.parse(engine.page()).goals?.all.map((/** @type {Goal} */ { id, title }) => ({ id, title }));
 }
 
-/**
- * Opens a story, and lists what is known of its steps and puzzles without playing them.
- * @type {(engine: Engine, id: string) => { steps: Pick<Step, 'id' | 'title' | 'terms' | 'isPuzzle' | 'isBonus'>[], goals?: Goal[] } | undefined}
- */
-export function listStory(engine, id) {
-  const goals = goalsOf(engine, id);
+/** @type {(engine: Engine, id: string) => Pick<Step, 'id' | 'title' | 'terms' | 'isPuzzle' | 'isBonus'>[]} */
+function openStory(engine, id) {
   openLink(engine, id, 'story=1');
   const { steps = [], puzzles = [] } = storyState(engine) ?? {};
-  const tasks = [...steps, ...puzzles].map((task, i) => ({ ...task, isPuzzle: i >= steps.length }));
-  return tasks.length ? { steps: tasks, goals } : undefined;
+  return [...steps, ...puzzles].map((task, i) => ({ ...task, isPuzzle: i >= steps.length }));
+}
+
+/**
+ * Lists what is known of a story's steps and puzzles without playing them.
+ * @type {(engine: Engine, id: string) => { steps: Omit<Step, 'result' | 'resultTerms' | 'link'>[], goals?: Goal[] } | undefined}
+ */
+export function listStory(engine, id) {
+  const steps = openStory(engine, id).map((step) => {
+    engine.openTask(step.id);
+    const { sentence, screen, question } = storyState(engine);
+    return { ...step, setup: sentence, task: screen === 'challenge' ? question : undefined };
+  });
+  return steps.length ? { steps, goals: goalsOf(engine, id) } : undefined;
 }
 
 /** Lets wall-clock time pass until the story waits for the reader. */

@@ -80,7 +80,7 @@ export function sheetHtml(sim, about, locale) {
 }
 
 /**
- * A puzzle with its rules, and a line for the student's solution. A quick build doesn't know the rules.
+ * A puzzle with its rules, and a line for the student's solution.
  * @type {(sim: Sim, id: string, title: string, locale: Locale) => string}
  */
 function puzzleOnPaper(sim, id, title, locale) {
