@@ -80,8 +80,9 @@ std::vector<std::string> continued(std::vector<std::string> names, std::string s
       number = std::max<std::uint64_t>(number, std::strtoull(digits.c_str(), nullptr, 10));
   }
   while (names.size() < count) {
-    const std::string digits = std::to_string(++number);
-    names.push_back(stem + std::string(width - std::min(width, digits.size()), '0') + digits);
+    std::string digits = std::to_string(++number);
+    if (digits.size() < width) digits.insert(0, width - digits.size(), '0');
+    names.push_back(stem + digits);
   }
   return names;
 }
