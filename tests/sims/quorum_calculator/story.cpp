@@ -194,7 +194,8 @@ TEST_CASE("The attack beats every design that can be beaten", "[quorum-calculato
 }
 
 TEST_CASE("The picture says why a design failed", "[quorum-calculator][puzzles]") {
-  const auto check = [](std::string_view design, Text verdict, std::vector<std::string> signs) {
+  const auto check = [](std::string_view design, Text verdict,
+                        const std::vector<std::string>& signs) {
     INFO(design);
     for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
       play::Figure figure{"quorum-calculator", "", size};
