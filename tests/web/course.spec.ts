@@ -28,7 +28,7 @@ test('a lesson has its sim, embed code with the right URL, and answers that open
   await page.getByText('Embed this sim').click();
   const code = page.locator('.embed pre');
   const origin = new URL(page.url()).origin;
-  await expect(code).toContainText(['"', '#story=1"', '#figure=1'].map((end) => `src="${origin}/sims/quorum-calculator/main.html${end}`));
+  await expect(code).toContainText(['#theme=light"', '#story=1&theme=light"', '#figure=1'].map((end) => `src="${origin}/sims/quorum-calculator/main.html${end}`));
   await expect(code).toContainText(Array(3).fill(`src="${origin}/sims/shared/embed.js"`));
 
   const answers = page.locator('details.answer');

@@ -381,7 +381,7 @@ test('a student who comes back continues the story', async ({ page }) => {
 test('the front page and the results page count the same puzzles', async ({ page }) => {
   await page.goto(RESULTS);
   const total = await page.evaluate(
-    () => JSON.parse(document.getElementById('outlines')!.textContent!).flatMap(({ puzzles }: { puzzles: [] }) => puzzles).length,
+    () => JSON.parse(document.getElementById('outlines')!.textContent!).flatMap(({ puzzles }: { puzzles: { isBonus?: true }[] }) => puzzles.filter(({ isBonus }) => !isBonus)).length,
   );
   await page.goto('/');
   await expect(page.locator('#tally')).toHaveText(new RegExp(`^0 of ${total} `));

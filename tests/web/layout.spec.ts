@@ -179,5 +179,5 @@ test('the header links home, and its menu to the next figure and the student pag
   await openSim(page);
   await page.locator('.dots').click();
   const paths = await page.locator('header a:visible').evaluateAll((all) => all.map((each) => (each as HTMLAnchorElement).pathname));
-  expect(paths).toEqual(['/index.html', '/sims/consistent-hash-ring/main.html', '/sims/quorum-calculator/students.html']);
+  expect(paths).toEqual(['/index.html', '/sims/split-brain-scenario/main.html', '/sims/quorum-calculator/students.html']);
 });

@@ -77,6 +77,8 @@ function plainCommands(raw: string): string {
 export const navigationOf = ({ performance }: Window) =>
   performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined;
 
+export const isQuery = (text: string): boolean => !text || text.includes('=');
+
 /** The parameters that the sim opens with. */
 export const pageQuery = (): string => handedOverQuery() ?? urlQuery();
 
@@ -89,7 +91,7 @@ export function urlQuery(): string {
     history.replaceState(history.state, '', src.search);
   const query = repairedQuery(location);
   const defaults = new URLSearchParams(query).get('defaults');
-  if (defaults !== null) return inFrame(query, new URLSearchParams(defaults));
+  if (defaults !== null) return isQuery(defaults) ? inFrame(query, new URLSearchParams(defaults)) : query;
   // Without embed.js, the browser itself follows a link whose `target` is the frame's name.
   const isTarget = frame?.name && frame.getRootNode() === frame.ownerDocument;
   if (!src || !isTarget || repairedQuery(src) === hostQuery()) return query;

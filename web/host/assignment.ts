@@ -7,10 +7,18 @@ import { isOnDisk, openResultsFromDisk } from '../common/share-work';
 import { hasUnsavedWork, WORK_EVENT } from '../common/storage';
 import { parseSettings, settingsFromUrl } from './frames';
 import { questionText } from './question-text';
-import { findResultsLink, isResultsLink } from './results-link';
 
 /** The checker looks no further for the end of a heading. */
 const MAX_TITLE_LENGTH = 80;
+
+/** The results page can only read what was stored on its own site. Its other parts belong to no assignment. */
+const isResultsLink = (link: HTMLAnchorElement): boolean =>
+  link.origin === location.origin &&
+  /\/shared\/results(\.[\w-]+)*$/.test(link.pathname) &&
+  !['#check', '#all'].includes(link.hash);
+
+const findResultsLink = (): HTMLAnchorElement | undefined =>
+  [...document.querySelectorAll<HTMLAnchorElement>('a[href*="shared/results"]')].find(isResultsLink);
 
 /** The same for every URL of a page, such as "/week-3/", "/week-3/index.html" and "/week-3.html". */
 export const pageKey = (): string =>

@@ -22,6 +22,12 @@ export async function diagnoseMissingSim(
   const response = href.startsWith(`${origin}/`) ? await fetch(href).catch(() => {}) : undefined;
   const header = (name: string) => response?.headers.get(name) ?? '';
   const isSimPage = /name="?microsim\b/.test((await response?.text().catch(() => '')) ?? '');
+  const status = response && !response.ok && `status ${response.status}`;
+  const missing = (remedy = '') => [
+    'There is no sim at ',
+    link,
+    `: the answer is ${status || 'another page'}. ${DATA_SIMS_ADVICE}${remedy}`,
+  ];
   const foundBut = (problem: string) => ['The sim is at ', link, `, but ${problem}`];
 
   if (frameDocument) {
@@ -33,14 +39,9 @@ export async function diagnoseMissingSim(
       return foundBut(
         `the frame got ${frameDocument.contentType === 'text/html' ? 'another page' : `${frameDocument.contentType}, not text/html`}.${remedy}`,
       );
-    return [
-      'There is no sim at ',
-      link,
-      `: the answer is ${response && !response.ok ? `status ${response.status}` : 'another page'}. ${DATA_SIMS_ADVICE}${remedy}`,
-    ];
+    return missing(remedy);
   }
-  if (response && !response.ok)
-    return ['There is no sim at ', link, `: the answer is status ${response.status}. ${DATA_SIMS_ADVICE}`];
+  if (status) return missing();
   // Browsers ignore X-Frame-Options when frame-ancestors is present.
   const ancestors = /frame-ancestors[^;,]*/.exec(header('Content-Security-Policy'))?.[0];
   if (isSimPage && (ancestors ? !/'self'| \*( |$)/.test(ancestors) : /deny/i.test(header('X-Frame-Options')))) {

@@ -14,7 +14,7 @@ import { replayKey } from './keys';
 import { HOST_CSS, togglePrintImages } from './print';
 import { fitAll, resizeFrame, sendWindowHeight } from './height';
 import { syncTheme } from './theme';
-import { QuestionElement, watchForResultsLink } from './micro-question';
+import { QuestionElement, loadIfAssignment } from './micro-question';
 import { SimElement } from './micro-sim';
 import type { FrameMessage } from '../microsim';
 
@@ -72,7 +72,8 @@ if (globalThis.customElements && !customElements.get('micro-sim')) {
     for (const sim of sims()) syncTheme(sim, true); // a sim that loaded before this script replies with its height
     syncThemesAndLanguages();
     probeFrames();
-    watchForResultsLink();
+    new MutationObserver(loadIfAssignment).observe(document.body, { childList: true, subtree: true });
+    loadIfAssignment();
   };
   if (document.body) startWatchingPage();
   else addEventListener('DOMContentLoaded', startWatchingPage);

@@ -6,7 +6,6 @@
 
 import { element } from '../common/element';
 import { simsFolderUrl } from './micro-sim';
-import { findResultsLink } from './results-link';
 
 declare global {
   /** Gives a question its box, or an error that says why it can't have one. `script` is the URL of questions.js. */
@@ -15,26 +14,22 @@ declare global {
 
 let loading: Promise<unknown> | undefined;
 
+const scriptFor = (user: Element) => `${simsFolderUrl(user)}shared/questions.js`;
+
 /** Unlike a module, a plain script also loads in a page that was opened from a disk. */
 const load = (src: string): Promise<unknown> =>
   (loading ??= new Promise((onload) => document.head.append(element('script', { src, onload, onerror: onload }))));
 
 /** A page without questions is an assignment if it links to My results. With instant navigation, it may come later. */
-export function watchForResultsLink(): void {
-  const check = () => {
-    const link = loading ? undefined : findResultsLink();
-    if (link) void load(new URL('questions.js', link.href).href);
-    if (loading) observer.disconnect();
-  };
-  const observer = new MutationObserver(check);
-  observer.observe(document.body, { childList: true, subtree: true });
-  check();
+export function loadIfAssignment(): void {
+  const link = !loading && document.querySelector('a[href*="shared/results"]');
+  if (link) void load(scriptFor(link));
 }
 
 // HTMLElement doesn't exist during server-side rendering.
 export class QuestionElement extends (globalThis.HTMLElement ?? Object) {
   async connectedCallback(): Promise<void> {
-    const src = `${simsFolderUrl(this)}shared/questions.js`;
+    const src = scriptFor(this);
     await load(src);
     if (globalThis.microsimAddBox) microsimAddBox!(this, src);
     else this.append(element('p', {}, `${src} didn't load, so this question has no answer box.`));

@@ -33,7 +33,7 @@ iframe:has(+.sim-on-paper){display:none!important}
 
 /** Parameters that aren't controls: display options and the commands of a run. */
 const NON_CONTROL_PARAMS =
-  /^(link-version|defaults|do|at|play|fuzz|seed|theme|paused|only|figure|timeline|goals|accent|guide|scale|renderer|lang)$/;
+  /^(defaults|only|link-version|seed|do|at|play|guide|figure|fuzz|paused|timeline|goals|accent|theme|scale|renderer|lang)$/;
 
 const insertedFigures: HTMLElement[] = [];
 

@@ -10,7 +10,7 @@
 // because learning platforms often add parameters of their own.
 
 import { defaultsParameter } from '../../common/borrowing';
-import { belongsInFragment, parseBoolean, queryForEngine } from '../../common/url';
+import { belongsInFragment, isQuery, parseBoolean, queryForEngine } from '../../common/url';
 import type { Engine, OpenedUrl } from '../../module/engine';
 import { embedded } from '../../common/host-page';
 import { MAX_SCALE, parseScale } from '../../screen/scale';
@@ -51,7 +51,7 @@ const PAGE_PARAMETERS = [
 
 type Say = (key: keyof typeof english, values?: Record<string, string | number>) => string;
 type WarningKey =
-  | `bad_${'seed' | 'theme' | 'accent' | 'switch' | 'guide' | 'score' | 'progress' | 'scale' | 'renderer' | 'version' | 'lang' | 'comma'}`
+  | `bad_${'seed' | 'theme' | 'accent' | 'switch' | 'guide' | 'score' | 'progress' | 'scale' | 'renderer' | 'version' | 'lang' | 'comma' | 'defaults'}`
   | 'ignored';
 
 /** Write a Node's editor, which alone can decode the `program` parameter. */
@@ -122,6 +122,7 @@ export class Parameters {
     this.isTextOnly =
       this.read('renderer', 'auto', 'bad_renderer', (text) => /^(auto|none)$/.exec(text)?.[0]) === 'none';
     this.read('link-version', true, 'bad_version', (text) => /^(2|\d+\.\d+\.\d+)$/.test(text) || undefined);
+    this.read('defaults', true, 'bad_defaults', (text) => isQuery(text) || undefined);
     const tags = ['auto', ...languages().map(({ tag }) => tag)].join(', ');
     // Learning platforms add their own language to an iframe's URL, so don't warn about an unsupported one there.
     const englishIfEmbedded = (text: string) =>
