@@ -1,6 +1,7 @@
 // Diagnoses why an iframe shows no sim. This code can't be lazy-loaded, because the sims folder may be what's missing.
 
 import { element } from '../common/element';
+import { imageUrl } from './frames';
 
 export const DATA_SIMS_ADVICE = 'Name the folder “sims” in an attribute data-sims, here or on <html>.';
 
@@ -45,20 +46,16 @@ export async function diagnoseMissingSim(
   // Browsers ignore X-Frame-Options when frame-ancestors is present.
   const ancestors = /frame-ancestors[^;,]*/.exec(header('Content-Security-Policy'))?.[0];
   if (isSimPage && (ancestors ? !/'self'| \*( |$)/.test(ancestors) : /deny/i.test(header('X-Frame-Options')))) {
-    const [actualHeader, requiredValue] = ancestors
-      ? [`Content-Security-Policy: ${ancestors}`, "'self'"]
-      : ['X-Frame-Options: DENY', 'SAMEORIGIN'];
+    const problem = ancestors ? `Content-Security-Policy: ${ancestors}` : 'X-Frame-Options: DENY';
     return foundBut(
-      `its server forbids frames with the header “${actualHeader}”. For the folder “sims” it must say ${requiredValue}.`,
+      `its server forbids frames with the header “${problem}”. For the folder “sims” it must say ${ancestors ? "'self'" : 'SAMEORIGIN'}.`,
     );
   }
   await new Promise((resolve) => setTimeout(resolve, MESSAGE_TIMEOUT_MS));
   if (!isMissing()) return []; // creating the picture would download it
   const causes = href.startsWith('file:')
-    ? 'A page on a disk needs that file, which the option --offline adds to a copy.'
-    : 'Scripts cannot see why. If the link works, look for X-Frame-Options or frame-ancestors in its headers, and for frame-src in the policy of this page.';
-  const picture = element('img', { alt: '', src: href.replace(/([^/]+)\/[^/]+$/, '$1/$1.png') });
-  picture.style.cssText = 'display:block;max-width:100%';
-  picture.onerror = () => picture.remove();
+    ? 'A page on a disk needs that file, so copy with --offline.'
+    : 'If the link works, look for X-Frame-Options or frame-ancestors in its headers, and for frame-src in the policy of this page.';
+  const picture: HTMLElement = element('img', { alt: '', src: imageUrl(url), onerror: () => picture.remove() });
   return [picture, 'No sim answered at ', link, `. ${causes}`];
 }

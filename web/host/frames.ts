@@ -33,14 +33,12 @@ const requestedUrls = new WeakMap<HTMLIFrameElement, string>();
 /** The URL that the iframe was last told to load. */
 export const frameUrl = (frame: HTMLIFrameElement): string => requestedUrls.get(frame) ?? frame.src;
 
-const simIdOf = (frame: HTMLIFrameElement) => simIdIn(frameUrl(frame));
-
 export function postToSim(frame: HTMLIFrameElement, message: object): void {
-  frame.contentWindow?.postMessage({ type: 'microsim', id: simIdOf(frame), ...message }, '*');
+  frame.contentWindow?.postMessage({ type: 'microsim', id: simIdIn(frameUrl(frame)), ...message }, '*');
 }
 
 /** The URL of a sim's static image, which sits next to its page. */
-export const imageUrl = (frame: HTMLIFrameElement): string => `${new URL(`${simIdOf(frame)}.png`, frameUrl(frame))}`;
+export const imageUrl = (url: string): string => `${new URL(`${simIdIn(url)}.png`, url)}`;
 
 /** Parses a query string such as "n=5&Seed=7", lowercasing the names. */
 export const parseSettings = (text: string): URLSearchParams =>

@@ -31,7 +31,7 @@ export function resizeFrame(frame: HTMLIFrameElement, { height, paper }: Room): 
     frame.offsetHeight - frame.clientHeight + parseFloat(style.paddingTop) + parseFloat(style.paddingBottom);
   const wantedHeight = fixedHeight(frame) || `${height + (style.boxSizing === 'border-box' ? borderAndPadding : 0)}px`;
   const isUnchanged = frame.style.height === wantedHeight && frame.style.getPropertyValue('--paper');
-  if (paper) frame.style.setProperty('--paper', `700/${paper}`); // the aspect ratio in print; older sims omit it
+  frame.style.setProperty('--paper', `700/${paper}`); // the aspect ratio in print
   if (isUnchanged) return;
   frame.style.height = wantedHeight;
   if (style.position === 'absolute') frame.style.maxHeight = '100%';

@@ -37,10 +37,11 @@ const STARTUP_PARAMS =
 const STYLES = `:host{display:block;width:-moz-available;width:-webkit-fill-available}
 :host([hidden]),[hidden]{display:none!important}
 p{overflow-wrap:anywhere}
+img{display:block;max-width:100%}
 iframe{display:block;width:100%;max-height:100%;border:0;${FULL_WIDTH_CSS}}`;
 
 const UNCLOSED_MESSAGE =
-  'This sim seems to lack its end tag, because the text below is inside it. Write <micro-sim …></micro-sim>: HTML ignores the slash in <micro-sim … />.';
+  'This sim seems to lack its end tag. Write <micro-sim …></micro-sim>: HTML ignores the slash in <micro-sim … />.';
 
 /** How long a visible iframe may take to load. Some browsers fire no event for a blocked iframe. */
 const LOAD_TIMEOUT_MS = 12_000;

@@ -55,7 +55,7 @@ function createStaticImage(frame: HTMLIFrameElement): HTMLElement[] {
   const controlParams = [...settingsFromUrl(frameUrl(frame))].filter(([name]) => !NON_CONTROL_PARAMS.test(name));
   const settings = controlParams.map((pair) => pair.join('=')).join(', ');
   return [
-    element('img', { src: imageUrl(frame), alt: frame.title }),
+    element('img', { src: imageUrl(frameUrl(frame)), alt: frame.title }),
     element(
       'figcaption',
       {},
