@@ -31,8 +31,8 @@ const lessonTable = (): Promise<Table> => loadTable(`lessons/${meta('microsim')}
 /** The sim's one-sentence summary. */
 export const simSummary = async (): Promise<string> => (await lessonTable()).sentence ?? meta('description');
 
-/** The sim's scenarios. Parameters.scenarioQuery is appended to each link. */
-export async function scenarios(scenarioQuery: string): Promise<Scenario[]> {
+/** The sim's scenarios. `scenarioUrl` fits a link to this page. */
+export async function scenarios(scenarioUrl: (link: string) => string): Promise<Scenario[]> {
   const [translated, english] = await Promise.all([lessonTable(), fetchTable(`en/lessons/${meta('microsim')}`)]);
   const words = { ...english, ...translated };
   const outlines = JSON.parse(document.getElementById('scenarios')!.textContent!) as ScenarioOutline[];
@@ -43,7 +43,7 @@ export async function scenarios(scenarioQuery: string): Promise<Scenario[]> {
       sentence: words[`runs.${i}.sentence`]!,
       captions: outline.captionTimes.map((_, j) => words[`runs.${i}.captions.${j}.text`]!),
       afterward: words[`runs.${i}.afterward`],
-      href: `${outline.link}&play=1${scenarioQuery}`,
+      href: scenarioUrl(outline.link),
     }))
     .filter(({ name }) => name); // the tables may have failed to load
 }

@@ -210,7 +210,7 @@ async function startScenario(engine: Engine, ui: PageUi): Promise<void> {
   engine.holdAt(0); // until the first caption is on screen
   try {
     const { narrateScenario } = await import('./guide/scenario');
-    ui.narrator = await narrateScenario(parameters.query, api, engine, ui.column, parameters.scenarioQuery);
+    ui.narrator = await narrateScenario(parameters.query, api, engine, ui.column, parameters.scenarioUrl);
   } finally {
     engine.holdAt(-1);
     ui.isNarratorLoading = false;

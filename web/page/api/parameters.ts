@@ -237,10 +237,12 @@ export class Parameters {
     return theme + look + only + parts + scale + renderer + (this.lang && `&lang=${this.lang}`);
   }
 
-  /** What a scenario's link needs in order to look like this page, use the author's example and give the page back. */
-  get scenarioQuery(): string {
-    return `&${this.example}`.slice(0, -1) + this.displayQuery + defaultsParameter(this.urlParams);
-  }
+  /**
+   * A scenario's link that looks like this page, uses the author's example and gives the page back. The example comes
+   * first, because the link spells out our own amounts, and a parameter's first value counts.
+   */
+  readonly scenarioUrl = (link: string): string =>
+    `?${this.example}${link.slice(1)}&play=1${this.displayQuery}${defaultsParameter(this.urlParams)}`;
 
   /**
    * Parses a parameter. Returns `fallback` if it is missing or invalid. An invalid one also adds the warning `key`,

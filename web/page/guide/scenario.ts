@@ -25,7 +25,7 @@ export async function narrateScenario(
   sim: MicroSim,
   engine: Engine,
   column: Column,
-  scenarioQuery: string,
+  scenarioUrl: (link: string) => string,
 ): Promise<Narrator | undefined> {
   const params = new URLSearchParams(query);
   const player = params.has('task') && ReplayPlayer.open(engine, Number(params.get('seed')) || 1);
@@ -36,7 +36,7 @@ export async function narrateScenario(
     });
   }
   const commands = runOf(engine);
-  const all = await scenarios(scenarioQuery);
+  const all = await scenarios(scenarioUrl);
   // Find the most specific scenario whose parameters all match the query.
   const [found] = all
     .map((scenario) => ({ scenario, run: new URLSearchParams(scenario.parameters) }))

@@ -65,7 +65,7 @@ function languageDialog(content: HelpContent): Parts {
 
 async function helpDialog(content: HelpContent, { shortcutToggle, close }: Shell): Promise<Parts> {
   const { title, sim, engine, parameters } = content;
-  const [about, scenarioList] = await Promise.all([content.about, scenarios(parameters.scenarioQuery)]);
+  const [about, scenarioList] = await Promise.all([content.about, scenarios(parameters.scenarioUrl)]);
   const controls = sim.controls();
   const comparison = createRunComparison(engine);
   const history = createHistoryTable(engine);
