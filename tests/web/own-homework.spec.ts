@@ -151,9 +151,8 @@ test('students do two homeworks, and the teacher gets a table and a file for eac
   const nothing = await copy(page, 'Bo');
 
   await page.getByRole('link', { name: report.results_back }).click();
-  await expect.poll(() => page.frames().length).toBe(2);
+  await expect.poll(() => page.frames()[1]?.url()).toMatch(/quorum/);
   const sim = page.frames()[1]!;
-  await sim.waitForURL(/quorum/);
   await untilReady(sim);
   await sim.evaluate(() => Object.entries({ n: 7, w: 4, r: 4 }).forEach(([id, value]) => microsim.set(id, value)));
   await sim.getByRole('button', { name: story.story_attack }).click();
@@ -304,7 +303,7 @@ test('a printed puzzle has its rules and blanks, and after Clear progress it is 
   await untilReady(sim);
   await expect(sim.locator('.verdict')).toHaveText(story.story_solved);
   await sim.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  await expect(sim.locator('.paper')).toHaveText(/three crashes.*You design the store.*N \(.*W \(.*R \(/);
+  await expect(sim.locator('.paper')).toHaveText(/three crashes.*You choose N, W and R.*N \(.*W \(.*R \(/);
   await other.reload();
   other.once('dialog', (question) => question.accept());
   await Promise.all([sim.waitForNavigation(), other.getByRole('button', { name: site['gallery.clear'] }).click()]);
@@ -337,16 +336,21 @@ test('each page has its own answers, also with instant navigation, and rewording
 
 test("a lesson's Markdown has the answers of its student page, and hands in its own wording", async ({ page }) => {
   await page.goto(RESULTS);
-  await page.evaluate(() => localStorage.setItem('microsims-result-answer-quorum-calculator/3', 'From 0.12.0'));
+  await page.evaluate(() => {
+    localStorage.setItem('microsims-result-answer-quorum-calculator/3', 'To a replaced question');
+    localStorage.setItem('microsims-result-answer-quorum-calculator/4', 'From 0.12.0');
+  });
   edit = (html) => html.replace('In a few sentences', 'In one word');
   await page.goto(`${BOOK}/sims/quorum-calculator/`);
-  await expect(box(page, '3')).toHaveValue('From 0.12.0');
+  await expect(box(page, '4')).toHaveValue('From 0.12.0');
+  await expect(box(page, '3-resize')).toBeEmpty();
   await expect(page.locator('a[data-own-run]')).toHaveAttribute('href', /&seed=\d+$/);
-  await box(page, '3').fill('Majority');
+  await box(page, '3-resize').fill('Majority');
   await check(page, await handIn(page));
   await expect(page.locator('#checked dt')).toContainText([/^3\. .*In one word/, /^4\. /, /^5\. /]);
   await expect(page.locator('#checked li')).toHaveCount(3);
   await expect(page.locator('#checked dd').first()).toHaveText('Majority');
+  expect(await handIn(page, '#all')).toContain('> To a replaced question');
 });
 
 test("the index's homework has a puzzle and a question from each of the five, and prints as a worksheet", async ({

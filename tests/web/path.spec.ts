@@ -117,7 +117,7 @@ test('Continue goes on to the next sim, then to the puzzles that are left, then 
     expect(opened).toBe(task);
   }
   await openWith(page, { finished: steps, solved: puzzles });
-  await expect(page.locator('#continue')).toHaveAttribute('href', /shared\/results\.html$/);
+  await expect(page.locator('#continue')).toHaveAttribute('href', /shared\/results\.html#all$/);
 });
 
 test('Continue keeps the language of the page', async ({ page }) => {

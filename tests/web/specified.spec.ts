@@ -178,7 +178,7 @@ test('the topologies play as specified, and their status line stays true', async
 });
 
 test('the Quorum Calculator plays as specified, and its status line stays true', async ({ page }) => {
-  const priceOf = (version: number) => fill(quorum.price, { dollars: [4, 5, 3][version - 1]! });
+  const priceOf = (version: number) => fill(quorum.price, { dollars: [4, 5, 9][version - 1]! });
   const sim = await openSpecified<QuorumState & { latestVersion: number }>(page, 'quorum-calculator', (state, isSettled) => {
     const { n, w, r, nodes, lastRead, latestVersion } = state;
     const price = priceOf(latestVersion);
@@ -239,8 +239,9 @@ test('Split-Brain plays as specified, and its status line stays true', async ({ 
       hasTwoLeaders && sentence(splitBrain.two_lead, { leader: 'Node 2' }),
       hasTwoLeaders && writes.filter(({ fate }) => fate === 'confirmed').length === 2 && sentence(splitBrain.both_confirmed),
       hasTwoLeaders && !split && !isSettled && sentence(splitBrain.leaders_sync),
+      !!conflict && sentence(splitBrain.conflict_totals, { balance: '$600', ann: splitBrain.ann, out: '$100', ben: splitBrain.ben, in: '$150' }),
       !!conflict && sentence(splitBrain.ben_wrote_last, { client: splitBrain.ben }),
-      writes[0]?.lost && sentence(splitBrain.one_is_gone, { client: splitBrain.ann }),
+      writes[0]?.lost && sentence(splitBrain.one_is_gone, { client: splitBrain.ann, count: 1 }),
       !!resolution && sentence(splitBrain.bank_is_out, { amount: `$${nodes[0]!.balance - 650}` }),
       resolution === 'manual' && sentence(splitBrain.added_by_hand, { balance: '$650' }),
     ];
