@@ -70,7 +70,7 @@ test('sims, incidents and experiments are found too', async ({ page }) => {
 test('every puzzle is found by its title, and its result opens it', async ({ page }) => {
   test.slow();
   const puzzles = await page.locator('#search-index [data-kind=puzzle] a').evaluateAll((links) => links.map((link) => [link.querySelector('b')!.textContent!, link.getAttribute('href')!] as const));
-  const bonusPuzzles = puzzles.filter(([, url]) => /task=(balance|rivals)$/.test(url));
+  const bonusPuzzles = puzzles.filter(([, url]) => /hash-ring.*task=balance$|split-brain.*task=rivals$/.test(url));
   await expect(page.locator('.path .star')).toHaveCount(puzzles.length - bonusPuzzles.length);
   for (const [title, url] of puzzles) expect.soft((await search(page, title)).slice(0, 2), title).toContain(url);
   await search(page, 'turn back time');
