@@ -12,7 +12,7 @@ using namespace microsims;
 namespace {
 
 struct SafeUrl {
-  explicit SafeUrl(std::string_view query, UrlOptions options = {.is_page = true})
+  explicit SafeUrl(std::string_view query, const UrlOptions& options = {.is_page = true})
       : session{safe_sim, SessionBuilder::seed_of(query)},
         opened{SessionBuilder{session}.open(query, options)} {}
 
