@@ -101,8 +101,14 @@ std::vector<bool> folded_entries(const std::vector<Entry>& entries) {
 class EntryWriter {
  public:
   void write(const Entry& entry) {
-    ++lines_;
-    append(text, {entry.time, entry.text});
+    if (continues_line(entry)) {
+      text.pop_back();
+      append(text, {"; ", std::string_view{entry.text}.substr(is_fault(entry) ? 2 : 0)});
+    } else {
+      ++lines_;
+      append(text, {entry.time, entry.text});
+    }
+    last_ = &entry;
     if (entry.kind == Entry::Kind::call) append(text, {"node ", entry.node});
     if (entry.message != 0 && !is_in_view(entry.message)) append(text, {": ", entry.contents});
     const char* separator = entry.kind == Entry::Kind::call ? " " : "; ";
@@ -117,6 +123,13 @@ class EntryWriter {
 
  private:
   using Outputs = std::vector<Output>::const_iterator;
+
+  // Faults that strike one after another, at the same moment, share a line.
+  bool continues_line(const Entry& entry) const {
+    if (!last_ || last_ + 1 != &entry || last_->time != entry.time || last_->kind != entry.kind)
+      return false;
+    return entry.kind == Entry::Kind::disturbance || (is_fault(*last_) && is_fault(entry));
+  }
 
   // Writes a sync, or the next messages that have the same contents. Returns the output after them.
   Outputs write_outputs(Outputs first, Outputs end) {
@@ -142,6 +155,7 @@ class EntryWriter {
 
   std::map<MessageId, std::size_t> shown_at_;  // the line that has each message's contents
   std::size_t lines_ = 0;
+  const Entry* last_ = nullptr;
 };
 
 }  // namespace
