@@ -28,7 +28,10 @@ test('no key is cast into a listed one', () => {
 
 test('the window name and the history state hold only what the list says', () => {
   assert.deepEqual(filesWith(/\bwindow\.name = /), ['web/common/carry-work.ts']);
-  assert.deepEqual(filesWith(/\b(push|replace)State\((?!null|history\.state)/), ['web/common/hand-over.ts', 'web/module/module.ts']);
+  assert.deepEqual(filesWith(/\b(push|replace)State\((?!null|history\.state)/), [
+    'web/common/hand-over.ts',
+    'web/module/module.ts',
+  ]);
 });
 
 test('there is no other kind of storage', () => {
