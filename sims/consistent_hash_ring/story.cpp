@@ -223,7 +223,7 @@ Text for_beat(Text sentence, const ConsistentHashRing& model) {
   const auto is = [sentence](Text other) { return sentence.view() == other.view(); };
   if (is(texts::balance_task)) return aims[static_cast<int>(balancing_of(model))];
   const bool is_hint = is(texts::balance_hint_1) || is(texts::balance_hint_2);
-  if (!is_hint || balancing_of(model) != Balancing::uneven) return sentence;
+  if (!is_hint || model.settings().vnodes > 1) return sentence;
   return is(texts::balance_hint_1) ? texts::balance_early_hint_1 : texts::balance_early_hint_2;
 }
 

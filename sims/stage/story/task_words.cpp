@@ -22,8 +22,8 @@ std::string note_on_last_move(const TaskPlayer& player) {
 }  // namespace
 
 std::string with_placeholders_filled(const TaskPlayer& player, Text text) {
-  const bool has_placeholder = text.view().find('{') != std::string_view::npos;
-  return has_placeholder ? player.story()->fill(text, player.model()) : std::string{text.view()};
+  const auto& fill_in = player.story()->fill;
+  return fill_in && !text.empty() ? fill_in(text, player.model()) : std::string{text.view()};
 }
 
 TaskWords task_words(const TaskPlayer& player) {

@@ -102,6 +102,13 @@ TEST_CASE("Each beat of balancing has its own task, picture and moves", "[consis
   }
 }
 
+TEST_CASE("Before the split, a hint is about balancing", "[consistent-hash-ring]") {
+  Session session{*find_sim("consistent-hash-ring"), 1};
+  play::open_task(session, "balance");
+  CHECK(with_placeholders_filled(session.tasks(), balance_words::balance_hint_1) ==
+        balance_words::balance_early_hint_1.view());
+}
+
 TEST_CASE("Balancing says why an attempt fails", "[consistent-hash-ring][tasks]") {
   const std::string split = "place-4=360 place-3=270 remove-node-1 split-nodes ";
   const std::string unswapped = split + "remove-worst ...";
