@@ -85,7 +85,7 @@ Status crash_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
                    : attempt.count("ann-to-*") > 0 || clusters.single().writes().size() > 1;
   if (has_extra_deposit) return tasks::lost(texts::crash_extra_deposit);
   if (clusters.is_failover_pending()) return tasks::note(texts::crash_failing_over);
-  if (!clusters.has_live_leader(Topology::single_leader)) return tasks::lost(texts::crash_nobody);
+  if (!clusters.has_live_leader(Topology::single_leader)) return tasks::miss(texts::crash_nobody);
   if (const auto miss = rejected(attempt, "not-leader", texts::write_replica)) return *miss;
   return has_lost_one ? try_to_keep_deposit(clusters) : try_to_lose_deposit(clusters);
 }

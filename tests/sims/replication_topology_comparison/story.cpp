@@ -111,6 +111,7 @@ TEST_CASE("The crash step is lost and then kept, and its picture says why",
                          too_few,
                          texts::crash_nobody,
                          {texts::result_no_leader, fill(texts::live_count, {{"count", 2}})}},
+                        {"crash", too_few + " node-1=true ...", texts::crash_result},
                         {"crash", no_copy, texts::crash_lost_again, {texts::took_over_without}}});
 }
 
