@@ -82,8 +82,9 @@ export class Column {
     this.buttons.addEventListener('click', ({ target, detail }) => {
       if (detail > 1) return;
       const wasNext = isResult(this.narration);
+      const isHint = (target as Element).matches('.key'); // after the press, Try Again has become Hint
       this.press([...this.buttons.children].indexOf((target as Element).closest('button')!));
-      if ((target as Element).matches('.key')) this.hints?.reveal();
+      if (isHint) this.hints?.reveal();
       if (!detail || !wasNext) return;
       this.buttons.classList.add('settling');
       setTimeout(() => this.buttons.classList.remove('settling'), SETTLE_MS);

@@ -129,12 +129,13 @@ export class StoryNarrator {
   private narrateGoal(page: Page, story: StoryState, goals: Goals): Omit<Narration, 'kind' | 'isAnnounced'> {
     const task = this.narrateTask(page, story);
     const [undo, restart] = task.history ?? [];
+    const hasRetry = task.actions.some(({ isRetry }) => isRetry);
     return {
       ...task,
       eyebrow: say('goal_position', { number: goals.started! + 1, count: goals.all.length }),
       stars: undefined,
       actions: story.screen === 'result' ? [{ ...this.wayOnFromGoal(goals), kind: 'primary' }] : task.actions,
-      history: undo && restart ? [undo, { ...restart, label: say('story_try_again') }] : [],
+      history: undo && restart ? [undo, ...(hasRetry ? [] : [{ ...restart, label: say('story_try_again') }])] : [],
     };
   }
 
