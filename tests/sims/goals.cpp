@@ -174,20 +174,6 @@ TEST_CASE("The specified experiment gets its verdict without Start, once", "[goa
   CHECK(figure.goals().next == 1U);
 }
 
-TEST_CASE("A later experiment doesn't take back the first goal's win", "[goals][cross-sim]") {
-  play::Figure figure{"quorum-calculator"};
-  figure.start_goal(1);
-  for (const char* button : {"simulate-write", "simulate-read"}) {
-    figure.use(button);
-    figure.settle();
-  }
-  CHECK(figure.has_won());
-  figure.use("simulate-write");
-  figure.settle();
-  CHECK_FALSE(figure.goals().started);
-  CHECK(figure.goals().next == 1U);
-}
-
 TEST_CASE("Reset makes a figure's run short enough to share again", "[all-sims][goals]") {
   for_each_goal([](const Sim& sim, int number) {
     if (number > 1) return;

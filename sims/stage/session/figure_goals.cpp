@@ -42,13 +42,11 @@ void FigureGoals::check() {
   if (!goals() || !is_figure_on_screen() || !has_own_move_) return;
   const tasks::Experiment& experiment = goals()->experiment;
   const bool is_ticked = record_.has(experiment.id, StoryRecord::Flag::done);
-  if (is_ticked && watching_ == Watching::quietly) return;
+  if (is_ticked && watching_ != Watching::unasked) return;
   const bool is_met = experiment.judge(run_.model()).kind == tasks::Status::Kind::won;
   if (is_met) record_.add(experiment.id, StoryRecord::Flag::done);
-  if (is_met && watching_ == Watching::quietly) watching_ = Watching::unasked;
-  if (is_met && watching_ == Watching::started) watching_ = Watching::won;
-  // A verdict leaves with the run that earned it, so that later experiments don't seem to undo it.
-  if (!is_met && watching_ != Watching::started) watching_ = Watching::quietly;
+  // Free play gets the verdict only once, so that it doesn't nag during later experiments.
+  if (watching_ != Watching::started) watching_ = is_met ? Watching::unasked : Watching::quietly;
 }
 
 GoalCard FigureGoals::card() const {
@@ -79,7 +77,7 @@ void FigureGoals::describe_experiment(GoalCard& card) const {
   const tasks::Experiment& experiment = goals()->experiment;
   tasks::Status status = experiment.judge(run_.model());
   const bool is_met = status.kind == tasks::Status::Kind::won;
-  if (watching_ != Watching::started && !is_met) return;  // the reader has rewound the run
+  if (watching_ == Watching::unasked && !is_met) return;  // the reader has rewound the run
   card.started = 0;
   card.task = experiment.task;
   card.status = std::move(status);

@@ -49,7 +49,7 @@ class FigureGoals {
   void check();
 
  private:
-  enum class Watching { quietly, started, won, unasked };
+  enum class Watching { quietly, started, unasked };
 
   const tasks::Goals* goals() const;
   bool is_figure_on_screen() const { return tasks_.screen() == TaskPlayer::Screen::free; }

@@ -24,11 +24,15 @@ const markOf = (index: number, result?: keyof typeof SIGNS): HTMLElement =>
     result ? SIGNS[result] : `${index + 1}`,
   );
 
-/** While the first goal is being played, its mark shows how the scene stands, not whether it was ever met. */
-function resultOf(experiment: Goals['experiment'], isDone: boolean): keyof typeof SIGNS | undefined {
-  if (!experiment) return isDone ? 'done' : undefined;
-  if (experiment.state === 'open') return undefined;
-  return experiment.state === 'won' ? 'done' : 'failed';
+/** A goal that has been met keeps its tick, and a later experiment can't fail it. */
+function stateOf({ experiment, all }: Goals): NonNullable<Goals['experiment']>['state'] | undefined {
+  return experiment && all[0]!.isDone && experiment.state !== 'won' ? 'open' : experiment?.state;
+}
+
+function resultOf(goals: Goals, index: number): keyof typeof SIGNS | undefined {
+  const state = stateOf(goals) ?? 'open';
+  if (goals.all[index]!.isDone || state === 'won') return 'done';
+  return state === 'open' ? undefined : 'failed';
 }
 
 function nameOf({ all }: Goals, index: number): string {
@@ -90,7 +94,7 @@ export class GoalCard {
     if (!contentChanged(this.element, JSON.stringify([goals, shown]))) return;
 
     const hadFocus = this.buttons.contains(document.activeElement);
-    this.element.dataset.state = experiment?.state ?? (shown === undefined ? 'finished' : 'offer');
+    this.element.dataset.state = stateOf(goals) ?? (shown === undefined ? 'finished' : 'offer');
     this.element.classList.toggle('started', !!experiment);
     this.element.classList.toggle('unasked', !!experiment?.isUnasked);
     this.showList(goals, shown);
@@ -124,9 +128,9 @@ export class GoalCard {
       this.heading.ariaLabel = null;
       return;
     }
-    const { title, isDone } = goals.all[shown]!;
+    const { title } = goals.all[shown]!;
     const label = experiment ? title : say('goal_offer', { title });
-    const mark = markOf(shown, resultOf(experiment, isDone));
+    const mark = markOf(shown, resultOf(goals, shown));
     this.heading.replaceChildren(mark, element('span', { className: 'goal-title' }, label));
     this.heading.ariaLabel = nameOf(goals, shown);
   }
@@ -158,6 +162,6 @@ export class GoalCard {
 
   private buttonsOfExperiment(goals: Goals): GoalButton[] {
     const leave = { label: say('goal_leave'), sign: '×', run: () => this.story.leaveGoal() };
-    return goals.experiment?.state === 'won' ? [this.story.wayOnFromGoal(goals), leave] : [leave];
+    return resultOf(goals, 0) === 'done' ? [this.story.wayOnFromGoal(goals), leave] : [leave];
   }
 }
