@@ -103,7 +103,7 @@ class EntryWriter {
   void write(const Entry& entry) {
     if (continues_line(entry)) {
       text.pop_back();
-      append(text, {"; ", std::string_view{entry.text}.substr(is_fault(entry) ? 2 : 0)});
+      append(text, {"; ", entry.text});
     } else {
       ++lines_;
       append(text, {entry.time, entry.text});
