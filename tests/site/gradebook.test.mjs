@@ -28,13 +28,14 @@ const puzzle = (id, replay = '') => ({
   wasShown: false,
 });
 const question = (id, title, answer = '') => ({ kind: 'question', id, title, isOptional: false, answer });
-const handIn = (name, week, tasks, time = 1) =>
+const handIn = (name, week, tasks, time = 1, sender = '') =>
   writeSubmission(
     { id: `week-${week}`, title: `Week ${week}`, tasks },
     'https://school.example/sims/',
     name,
     '2027',
     time,
+    sender,
   );
 const week4 = (name, replay, answer, time) =>
   handIn(name, 4, [question('ring', QUESTION, answer), puzzle('survive', replay)], time);
@@ -144,4 +145,17 @@ test("a hand-in that the checker couldn't read isn't written, and a code of the 
     const [{ problem }] = await read(writeCode({ name: '', date: '', sims: [], passages: [], assignment }));
     assert.equal(problem, 'damaged_code');
   }
+});
+
+test('two students of one name get a row each, and each replaces only their own hand-in', async () => {
+  const from = (sender, answer, time) => handIn('Sam Lee', 4, [question('ring', 'Why?', answer)], time, sender);
+  const texts = [from('a', 'Draft', 1), from('b', 'Draft', 2), from('a', 'Final', 3)];
+  const [{ rows }] = await gradebooksOf(await read(texts.join('\n')));
+  assert.deepEqual(
+    rows.map(({ handIn, earlier, hasNamesake }) => [handIn.sender, handIn.time, earlier.length, hasNamesake]),
+    [
+      ['a', 3, 1, true],
+      ['b', 2, 0, true],
+    ],
+  );
 });

@@ -31,3 +31,9 @@ export const readAnswers = (owner: string) =>
 export const readName = (): string => read(`${PREFIX}name`);
 
 export const saveName = (name: string): void => save(`${PREFIX}name`, name);
+
+/** Tells this browser's hand-ins from those of another student with the same name. Erasing removes it. */
+export function senderId(): string {
+  if (!read(`${PREFIX}sender`)) save(`${PREFIX}sender`, crypto.getRandomValues(new Uint32Array(1))[0]!.toString(36));
+  return read(`${PREFIX}sender`);
+}

@@ -16,6 +16,7 @@ export const PROGRESS = [
 /** What the learner wrote, in localStorage. Only erasing removes it. */
 export const WRITING = [
   'microsims-result-name', // replays.ts
+  'microsims-result-sender',
   'microsims-result-question-',
   'microsims-result-answer-',
   'microsims-result-homework-', // assignments.ts

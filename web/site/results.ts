@@ -53,14 +53,14 @@ function show(): void {
   if (chosen) {
     const submission = submissionOf(chosen, outlines);
     showSubmission(submission, chosen.path);
-    write = (name, date, time) => writeSubmission(submission, simsUrl, name, date, time);
+    write = (...signature) => writeSubmission(submission, simsUrl, ...signature);
     return;
   }
   const results = outlines.map((outline) => resultOf(outline, `${simsUrl}${outline.id}/main.html`));
   const pages = homeworkOf(assignments, outlines);
   showAllWork(results, pages);
   const started = results.filter(({ isStarted }) => isStarted);
-  write = (name, date, time) => writeHandIn(started, name, date, pages, time);
+  write = (name, date, ...stamp) => writeHandIn(started, name, date, pages, ...stamp);
 }
 
 chooseFromUrl();
@@ -78,6 +78,7 @@ chooser.addEventListener('change', () => {
 
 const name = requireElement<HTMLInputElement>('#name');
 const { warning, printed } = keepName(name, fieldWords());
+name.disabled = false; // until now, nothing would have saved what was typed
 name.after(printed);
 requireElement('.signed').before(warning);
 requireElement('#practice').textContent = say('results_practice');

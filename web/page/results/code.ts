@@ -40,6 +40,8 @@ export interface Contents {
   date: string;
   /** When it was copied, in milliseconds since 1970. Releases up to 0.12.0 wrote neither this nor `pages`. */
   time?: number;
+  /** A random id of the student's browser, which tells two students of one name apart. Version 01 lacks it. */
+  sender?: string;
   assignment?: Submission;
   pages?: Homework[];
   sims: {

@@ -99,7 +99,8 @@ async function ownParts(content: HelpContent): Promise<(HTMLElement | string)[]>
   const boxLabel = say(lessonAnswers.textContent ? 'results_other' : 'results_written');
 
   const [text, status] = [element('pre', { hidden: true }), element('span', { ...LIVE })];
-  const onclick = () => copyAsText((name, date, time) => writeHandIn([read()], name, date, [], time), text, status);
+  const onclick = () =>
+    copyAsText((name, date, ...stamp) => writeHandIn([read()], name, date, [], ...stamp), text, status);
   const mayBeErased = isInForeignFrame() && !hasUnsavedWork();
   return [
     warning,

@@ -3,7 +3,7 @@
 import { copyFrom } from '../../common/copy';
 import { setHidden } from '../../common/element';
 import { MAX_CODE_BYTES, MAX_PASTE_LENGTH } from '../../common/limits';
-import { readName } from '../../common/replays';
+import { readName, senderId } from '../../common/replays';
 import { WORK_EVENT } from '../../common/storage';
 import { type Contents, type Homework, type Submission, type TaskResult, writeCode } from './code';
 import { footnote, type Result, say, summary, taskLabel, taskReplayUrl, today, total } from './report';
@@ -30,7 +30,14 @@ function withCode(blocks: string[], contents: Omit<Contents, 'passages'>): strin
 }
 
 /** Work that belongs to no assignment. web/site/check reads this text if the code is lost, as it does for earlier releases. */
-export function writeHandIn(results: Result[], name: string, date: string, pages: Homework[] = [], time = 0): string {
+export function writeHandIn(
+  results: Result[],
+  name: string,
+  date: string,
+  pages: Homework[] = [],
+  time = 0,
+  sender = '',
+): string {
   const homework = pages.flatMap(({ title, answers }) => [say('results_page', { title }), ...answerBlocks(answers)]);
   const work = results.flatMap((result) => [
     [
@@ -47,11 +54,25 @@ export function writeHandIn(results: Result[], name: string, date: string, pages
     answers: result.answers.map(({ question, answer }) => ({ question, answer })),
   }));
   const solutions = results.flatMap(({ solved }) => solved);
-  return withCode([total(results), ...homework, ...work, footnote(solutions)], { name, date, time, pages, sims });
+  return withCode([total(results), ...homework, ...work, footnote(solutions)], {
+    name,
+    date,
+    time,
+    sender,
+    pages,
+    sims,
+  });
 }
 
 /** `simsUrl` is the folder of the sims that play the replays. */
-export function writeSubmission(assignment: Submission, simsUrl: string, name: string, date: string, time = 0): string {
+export function writeSubmission(
+  assignment: Submission,
+  simsUrl: string,
+  name: string,
+  date: string,
+  time = 0,
+  sender = '',
+): string {
   const blockOf = (task: TaskResult): string => {
     if (task.kind === 'question')
       return task.answer ? quoted(task.title, task.answer) : `${task.title}\n(${say('results_unanswered')})`;
@@ -62,12 +83,19 @@ export function writeSubmission(assignment: Submission, simsUrl: string, name: s
   const solved = tasks.flatMap((task) => (task.kind === 'puzzle' && task.isSolved ? task : []));
   const steps = tasks.reduce((sum, task) => sum + (task.kind === 'steps' ? task.finished : 0), 0);
   const opening = [say('results_total', { steps, puzzles: solved.length }), say('results_assignment', { title })];
-  return withCode([...opening, ...tasks.map(blockOf), footnote(solved)], { name, date, time, assignment, sims: [] });
+  return withCode([...opening, ...tasks.map(blockOf), footnote(solved)], {
+    name,
+    date,
+    time,
+    sender,
+    assignment,
+    sims: [],
+  });
 }
 
 /** Copies what `write` returns and reports to `status`. If the browser refuses, `text` shows it, selected. */
 export async function copyAsText(
-  write: (name: string, date: string, time: number) => string,
+  write: (name: string, date: string, time: number, sender: string) => string,
   text: HTMLElement,
   status: HTMLElement,
 ): Promise<void> {
@@ -75,11 +103,12 @@ export async function copyAsText(
     status.textContent = '';
     setHidden(text, true);
   };
+  const sender = senderId(); // storing a new one counts as a change
   // The copy is out of date after any change to the name or the work, here or in another tab.
   for (const change of ['input', 'storage', WORK_EVENT]) addEventListener(change, withdraw, { once: true });
   const name = readName().trim();
   try {
-    text.textContent = write(name, today(), Date.now());
+    text.textContent = write(name, today(), Date.now(), sender);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     status.textContent = error.message;

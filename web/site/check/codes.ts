@@ -109,6 +109,7 @@ const SHAPE: Required<Omit<Contents, 'assignment'>> = {
   name: '',
   date: '',
   time: 0,
+  sender: '',
   pages: [{ title: '', answers: [{ question: '', answer: '' }], puzzles: [''] }],
   sims: [
     {
@@ -131,7 +132,7 @@ const TASK_SHAPES: TaskResult[] = [
 
 /** Anyone can compute a checksum, so it doesn't show that our page wrote the contents. */
 function isContents(contents: Contents): boolean {
-  if (!hasShape({ time: 0, pages: [], ...contents }, SHAPE)) return false;
+  if (!hasShape({ time: 0, sender: '', pages: [], ...contents }, SHAPE)) return false;
   const { assignment } = contents;
   if (assignment === undefined) return true;
   const isTask = (task: TaskResult) => TASK_SHAPES.some((shape) => shape.kind === task.kind && hasShape(task, shape));

@@ -4,7 +4,7 @@ import { say as sayResult } from '../../page/results/report';
 import { say } from '../say';
 import { type Outcome, statusOf } from './outcome';
 import { pause } from './pause';
-import type { HandIn } from './row';
+import { type HandIn, isSameSeries } from './row';
 import type { Entry, Sheet } from './sheets';
 import { lettersOf } from './sift';
 import { problemText } from './view';
@@ -91,12 +91,12 @@ function byStudent(rows: Row[]): Row[] {
     byName.set(name, [...(byName.get(name) ?? []), row]);
   }
   const kept = [...byName].flatMap(([name, namesakes]) => {
-    const newest = namesakes.find(({ handIn }) => handIn.age === 'newest');
-    const replaced = namesakes.filter(
-      ({ handIn }) => handIn.age === 'older' && handIn.assignment === newest?.handIn.assignment,
-    );
-    if (newest) newest.earlier = replaced.map(({ handIn }) => handIn);
-    const current = namesakes.filter((row) => !replaced.includes(row));
+    const older = namesakes.flatMap(({ handIn }) => (handIn.age === 'older' ? handIn : []));
+    for (const row of namesakes) {
+      if (row.handIn.age === 'newest') row.earlier = older.filter((handIn) => isSameSeries(handIn, row.handIn));
+    }
+    const replaced = new Set(namesakes.flatMap(({ earlier }) => earlier));
+    const current = namesakes.filter(({ handIn }) => !replaced.has(handIn));
     for (const row of current) row.hasNamesake = !!name && current.length > 1;
     return current;
   });

@@ -123,10 +123,10 @@ function readPair({ text: untrimmed, code, doubt }: Pair, patterns: Patterns, le
   const contents = code?.contents;
   if (typeof contents === 'object') {
     const typedName = doubt ? readFrame(text, patterns).name : '';
-    const { name, date, time = 0 } = contents;
+    const { name, date, time = 0, sender = '' } = contents;
     const isRenamed = typedName !== '' && lettersOf(typedName) !== lettersOf(name);
     const names = isRenamed ? { name: typedName, formerName: name } : { name };
-    const common = { ...names, date, time, text, source: 'code', problem: doubt } as const;
+    const common = { ...names, date, time, sender, text, source: 'code', problem: doubt } as const;
     if (contents.assignment) return newHandIn({ ...common, ...readSubmission(contents.assignment, lessons) });
     const works = worksIn(contents, lessons);
     return newHandIn({ ...common, works, sheets: sheetsOf(works, contents.pages) });

@@ -1,7 +1,7 @@
 // Gives a hand-in one row however often it was pasted, as when a reply quotes it.
 
 import { pause } from './pause';
-import type { HandIn } from './row';
+import { type HandIn, isSameSeries } from './row';
 import { lettersOf } from './sift';
 import { isSameAnswer } from './signs';
 
@@ -26,6 +26,7 @@ const hasSameWork = (a: Row, b: Row): boolean =>
   a.answers.every((answer, i) => isSameAnswer(answer, b.answers[i] ?? ''));
 
 function isCopy(a: Row, b: Row): boolean {
+  if (a.handIn.sender && b.handIn.sender && a.handIn.sender !== b.handIn.sender) return false;
   // Students who leave out their names may hand in the same work.
   if (!a.name && !a.isQuoted && !b.isQuoted) return false;
   return hasSameWork(a, b) || isPartOf(a, b) || isPartOf(b, a);
@@ -61,12 +62,9 @@ function merge(row: Row, copy: Row): void {
 }
 
 function markNewest(namesakes: HandIn[]): void {
-  for (const assignment of new Set(namesakes.map((handIn) => handIn.assignment))) {
-    const versions = namesakes.filter((handIn) => handIn.assignment === assignment);
-    const times = versions.map(({ time }) => time);
-    if (times.length < 2 || times.includes(0)) continue;
-    const newest = Math.max(...times);
-    for (const handIn of versions) handIn.age = handIn.time === newest ? 'newest' : 'older';
+  for (const handIn of namesakes) {
+    const times = namesakes.filter((other) => isSameSeries(handIn, other)).map(({ time }) => time);
+    if (times.length > 1 && !times.includes(0)) handIn.age = handIn.time === Math.max(...times) ? 'newest' : 'older';
   }
 }
 

@@ -22,6 +22,8 @@ export interface HandIn {
   date: string;
   /** When it was copied, by the student's clock, or 0 if its code doesn't say. */
   time: number;
+  /** The id of the browser that it came from, or empty if its code doesn't say. */
+  sender: string;
   text: string;
   source: Source;
   problem: CodeProblem | TextProblem | NonNullable<Pair['doubt']> | MailProblem | 'lost_code' | undefined;
@@ -36,17 +38,21 @@ export interface HandIn {
   envelopes: string[];
   /** How often it was pasted. */
   copies: number;
-  /** How it compares with the others of the same name and assignment, if all of them have a time. */
+  /** How it compares with the others of the same name, sender and assignment, if all of them have a time. */
   age?: 'newest' | 'older';
   /** Whether a hand-in above it has the same name, or has no name either and the same work. */
   hasTwin: boolean;
 }
+
+/** Whether one hand-in can replace another of the same name. */
+export const isSameSeries = (a: HandIn, b: HandIn): boolean => a.assignment === b.assignment && a.sender === b.sender;
 
 export const newHandIn = (fields: Partial<HandIn>): HandIn => ({
   name: '',
   formerName: '',
   date: '',
   time: 0,
+  sender: '',
   text: '',
   source: 'fragments',
   problem: undefined,
