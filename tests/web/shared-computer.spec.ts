@@ -56,6 +56,7 @@ test('clearing keeps what a student wrote, and erasing leaves nothing, in any ta
   await clear.click();
   await page.goto(`${RESULTS}#all`);
   await expect(page.locator('#answers dd')).toHaveText(['Ada has homework', 'Ada says seven', /\/\/ Ada$/]);
+  await page.locator('#copy').click(); // the first hand-in stores the browser's id
   const listed = [...PROGRESS, ...WRITING, ...SETTINGS, ...TAB];
   const keys = (await stored(editor)).map(([key]) => key);
   expect(keys.filter((key) => !listed.some((start) => key.startsWith(start)))).toEqual(['microsims-of-someone-else']);
