@@ -1,9 +1,10 @@
 // The front page's script. It runs the search, and shows this browser's progress along the path.
 
+import { withoutBonus } from '../common/bonus';
 import { element, requireElement, setHidden } from '../common/element';
 import { clearPlayed, playedSims, recentWork, watchProgress } from '../common/played';
 import { restartOnErasure } from '../common/restart';
-import { type Outline, progressOf, readOutlines, withoutBonus } from './progress-of';
+import { type Outline, progressOf, readOutlines } from './progress-of';
 import { say } from './say';
 import { startSearch } from './search';
 

@@ -14,10 +14,6 @@ export interface Outline {
   goals?: { id: string; title: string }[];
 }
 
-/** A count such as “2 of 3” leaves out the bonus puzzles, so that it means what it always did. */
-export const withoutBonus = <Puzzle extends { isBonus?: true | undefined }>(puzzles: Puzzle[]): Puzzle[] =>
-  puzzles.filter(({ isBonus }) => !isBonus);
-
 export const readOutlines = (): Outline[] => JSON.parse(document.getElementById('outlines')!.textContent!);
 
 /**

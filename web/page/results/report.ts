@@ -1,9 +1,10 @@
 // What a student hands in. The results page has it for every sim, and a sim's own dialog for that sim.
 
+import { withoutBonus } from '../../common/bonus';
 import { attempt } from '../../common/attempt.mjs';
 import { element, newTabLink } from '../../common/element';
 import { createTranslator, language, locale } from '../../common/words';
-import { type Outline, progressOf, withoutBonus } from '../../site/progress-of';
+import { type Outline, progressOf } from '../../site/progress-of';
 import type { Homework, TaskResult } from './code';
 import type { FieldWords } from './fields';
 import { latestPrograms } from './programs';

@@ -26,7 +26,9 @@ const markOf = (index: number, result?: keyof typeof SIGNS): HTMLElement =>
 
 /** A goal that has been met keeps its tick, and a later experiment can't fail it. */
 function stateOf({ experiment, all }: Goals): NonNullable<Goals['experiment']>['state'] | undefined {
-  return experiment && all[0]!.isDone && experiment.state !== 'won' ? 'open' : experiment?.state;
+  if (!experiment) return undefined;
+  if (experiment.state === 'won') return 'won';
+  return all[0]!.isDone ? 'open' : experiment.state;
 }
 
 function resultOf(goals: Goals, index: number): keyof typeof SIGNS | undefined {

@@ -1,5 +1,6 @@
 // Reports a story's score to the host page: its predictions with `guide=1`, or its puzzles with `score=puzzles`.
 
+import { withoutBonus } from '../../common/bonus';
 import { puzzlesOf } from '../../common/read-engine';
 import type { Engine, StoryState } from '../../module/engine';
 import { reportProgress, reportScore } from '../guide/progress';
@@ -17,7 +18,7 @@ export function createScorer(id: string, engine: Engine, scoresPuzzles: boolean)
       right: finished.filter(({ correct }) => correct).length,
       predictions: steps.filter(({ asks }) => asks).length,
     };
-    const scorable = puzzlesOf(story).filter(({ isBonus }) => !isBonus);
+    const scorable = withoutBonus(puzzlesOf(story));
     const solved = scorable.filter(({ scored }) => scored).length;
     const progress = scoresPuzzles ? engine.progress() : `${state.step}`;
     const achievements = [

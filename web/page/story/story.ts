@@ -1,6 +1,7 @@
 // Narrates a sim's own story, and the Simulation view beside it. The engine decides what is on screen (StoryState), and
 // this adds the page's wording.
 
+import { withoutBonus } from '../../common/bonus';
 import { language, locale, localizedPage } from '../../common/language';
 import { currentPuzzle, storyOf } from '../../common/read-engine';
 import { requestResults } from '../../common/results-request';
@@ -128,14 +129,12 @@ export class StoryNarrator {
   /** A figure's goal is its task, without the story around it. */
   private narrateGoal(page: Page, story: StoryState, goals: Goals): Omit<Narration, 'kind' | 'isAnnounced'> {
     const task = this.narrateTask(page, story);
-    const [undo, restart] = task.history ?? [];
-    const hasRetry = task.actions.some(({ isRetry }) => isRetry);
     return {
       ...task,
       eyebrow: say('goal_position', { number: goals.started! + 1, count: goals.all.length }),
       stars: undefined,
       actions: story.screen === 'result' ? [{ ...this.wayOnFromGoal(goals), kind: 'primary' }] : task.actions,
-      history: undo && restart ? [undo, ...(hasRetry ? [] : [{ ...restart, label: say('story_try_again') }])] : [],
+      history: historyOfGoal(task),
     };
   }
 
@@ -286,10 +285,18 @@ export class StoryNarrator {
   }
 }
 
+/** Undo and Try Again, unless the main button is already Try Again. */
+function historyOfGoal({ history = [], actions }: Pick<Narration, 'history' | 'actions'>): Action[] {
+  const [undo, restart] = history;
+  if (!undo || !restart) return [];
+  if (actions.some(({ isRetry }) => isRetry)) return [undo];
+  return [undo, { ...restart, label: say('story_try_again') }];
+}
+
 function positionOf({ current, steps, puzzles }: StoryState): string {
   if (current < steps.length) return say('early_step', { step: current + 1, steps: steps.length });
   if (puzzles[current - steps.length]?.isBonus) return say('story_bonus');
-  const scored = puzzles.filter(({ isBonus }) => !isBonus);
+  const scored = withoutBonus(puzzles);
   return say('story_puzzle', { puzzle: current - steps.length + 1, puzzles: scored.length });
 }
 

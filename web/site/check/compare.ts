@@ -1,5 +1,6 @@
 // Compares a hand-in with the lesson: which puzzles need a replay, and which puzzles and questions it leaves out.
 
+import { withoutBonus } from '../../common/bonus';
 import { type Link, readLink, splitAtUrls } from './links';
 import type { Outcome } from './outcome';
 import type { Answer, Claim, Section } from './parse';
@@ -83,8 +84,8 @@ export function compareWithLesson(section: Section, lessons: Lesson[]): Work {
     return { ...common, title, puzzles, answers };
   }
   const listed = claims.map((claim) => puzzleOf(claim, lesson, lessons));
-  const unlisted = lesson.puzzles
-    .filter((puzzle) => !puzzle.isBonus && !listed.some((each) => each.title === puzzle.title))
+  const unlisted = withoutBonus(lesson.puzzles)
+    .filter((puzzle) => !listed.some((each) => each.title === puzzle.title))
     .map(
       (puzzle): Puzzle => ({
         id: `${lesson.id}/${puzzle.id}`,
