@@ -4,7 +4,7 @@ import { say as sayResult } from '../../page/results/report';
 import { say } from '../say';
 import { type Outcome, statusOf } from './outcome';
 import { pause } from './pause';
-import { type HandIn, isSameSeries } from './row';
+import { type HandIn, seriesOf } from './row';
 import type { Entry, Sheet } from './sheets';
 import { lettersOf } from './sift';
 import { problemText } from './view';
@@ -93,7 +93,8 @@ function byStudent(rows: Row[]): Row[] {
   const kept = [...byName].flatMap(([name, namesakes]) => {
     const older = namesakes.flatMap(({ handIn }) => (handIn.age === 'older' ? handIn : []));
     for (const row of namesakes) {
-      if (row.handIn.age === 'newest') row.earlier = older.filter((handIn) => isSameSeries(handIn, row.handIn));
+      if (row.handIn.age === 'newest')
+        row.earlier = older.filter((handIn) => seriesOf(handIn) === seriesOf(row.handIn));
     }
     const replaced = new Set(namesakes.flatMap(({ earlier }) => earlier));
     const current = namesakes.filter(({ handIn }) => !replaced.has(handIn));

@@ -1,7 +1,7 @@
 // Gives a hand-in one row however often it was pasted, as when a reply quotes it.
 
 import { pause } from './pause';
-import { type HandIn, isSameSeries } from './row';
+import { type HandIn, seriesOf } from './row';
 import { lettersOf } from './sift';
 import { isSameAnswer } from './signs';
 
@@ -62,9 +62,17 @@ function merge(row: Row, copy: Row): void {
 }
 
 function markNewest(namesakes: HandIn[]): void {
+  const bySeries = new Map<string, HandIn[]>();
   for (const handIn of namesakes) {
-    const times = namesakes.filter((other) => isSameSeries(handIn, other)).map(({ time }) => time);
-    if (times.length > 1 && !times.includes(0)) handIn.age = handIn.time === Math.max(...times) ? 'newest' : 'older';
+    const versions = bySeries.get(seriesOf(handIn)) ?? [];
+    versions.push(handIn);
+    bySeries.set(seriesOf(handIn), versions);
+  }
+  for (const versions of bySeries.values()) {
+    const times = versions.map(({ time }) => time);
+    if (times.length < 2 || times.includes(0)) continue;
+    const newest = Math.max(...times);
+    for (const handIn of versions) handIn.age = handIn.time === newest ? 'newest' : 'older';
   }
 }
 

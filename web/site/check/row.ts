@@ -44,8 +44,8 @@ export interface HandIn {
   hasTwin: boolean;
 }
 
-/** Whether one hand-in can replace another of the same name. */
-export const isSameSeries = (a: HandIn, b: HandIn): boolean => a.assignment === b.assignment && a.sender === b.sender;
+/** A hand-in can only replace one of the same name and series. */
+export const seriesOf = ({ assignment, sender }: HandIn): string => JSON.stringify([assignment, sender]);
 
 export const newHandIn = (fields: Partial<HandIn>): HandIn => ({
   name: '',
