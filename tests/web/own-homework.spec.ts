@@ -152,6 +152,7 @@ test('students do two homeworks, and the teacher gets a table and a file for eac
 
   await page.getByRole('link', { name: report.results_back }).click();
   await expect.poll(() => page.frames()[1]?.url()).toMatch(/quorum/);
+  expect(page.frames()).toHaveLength(2);
   const sim = page.frames()[1]!;
   await untilReady(sim);
   await sim.evaluate(() => Object.entries({ n: 7, w: 4, r: 4 }).forEach(([id, value]) => microsim.set(id, value)));

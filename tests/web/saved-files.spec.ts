@@ -37,7 +37,7 @@ test('a decimal comma in a URL is understood, and an ambiguous one is named', as
   await openSim(page, '?scale=1,5&w=2,0&do=simulate-write@0,5&at=1,5&n=7,000');
   expect(await page.evaluate(() => [document.documentElement.style.getPropertyValue('--scale'), microsim.now, microsim.history()[0]!.at])).toEqual(['1.5', 1.5, 0.5]);
   expect(await state(page)).toMatchObject({ w: 2, n: 5 });
-  await expect(page.locator('.notice p')).toHaveText(/n=7,000.*comma.*as in 1500/);
+  await expect(page.locator('.notice p')).toHaveText(/n=7,000.*comma.*as in 1500, and write a fraction as 1\.5\.$/);
 });
 
 test('a copy of the site changes language within itself, although its alternate links are absolute', async ({ page, site, request }) => {
