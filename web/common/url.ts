@@ -77,6 +77,7 @@ function plainCommands(raw: string): string {
 export const navigationOf = ({ performance }: Window) =>
   performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined;
 
+/** Whether the text is empty or has at least one setting, as in "n=3". */
 export const isQuery = (text: string): boolean => !text || text.includes('=');
 
 /** The parameters that the sim opens with. */

@@ -103,7 +103,8 @@ export async function copyAsText(
     status.textContent = '';
     setHidden(text, true);
   };
-  const sender = senderId(); // storing a new one counts as a change
+  // This comes before the listeners, because storing a new id would withdraw the copy.
+  const sender = senderId();
   // The copy is out of date after any change to the name or the work, here or in another tab.
   for (const change of ['input', 'storage', WORK_EVENT]) addEventListener(change, withdraw, { once: true });
   const name = readName().trim();
