@@ -24,8 +24,9 @@ add_dependencies(stage-model tables)
 add_precompiled_group(models stage-model ${model_headers})
 add_precompiled_group(views stage-draw ${view_headers})
 
-# Someone who works on one sim edits one file at a time, so don't recompile its neighbors.
-if(NOT MICROSIMS_ALL_LAYERS)
+# tools/serve --watch rebuilds after every edit, so it doesn't recompile a file's neighbors. Any build with tests
+# compiles them together, and so finds the clashes of local names that the full build would.
+if(NOT MICROSIMS_ALL_LAYERS AND NOT BUILD_TESTING)
   set(MICROSIMS_FILE_BY_FILE ON)
 endif()
 

@@ -1,10 +1,10 @@
 # The code that all sims share, in layers: model (standard C++), draw (ImGui), raster, window (SDL2).
-microsims_glob(model_sources . text/*.cpp model/*.cpp protocol/*.cpp timeline/*.cpp story/*.cpp session/*.cpp narration/*.cpp
+microsims_glob(model_sources . text/*.cpp model/*.cpp protocol/*.cpp timeline/*.cpp story/*.cpp link/*.cpp session/*.cpp narration/*.cpp
                migrations/*.cpp migrations/figures/*.cpp)
 add_library(stage-model STATIC ${model_sources})
 target_include_directories(stage-model PUBLIC "${PROJECT_SOURCE_DIR}/sims" "${generated}")
 target_link_libraries(stage-model PUBLIC core PRIVATE own-code)
-set_source_files_properties(session/link_format.cpp PROPERTIES COMPILE_OPTIONS "-DMICROSIMS_VERSION=\"${PROJECT_VERSION}\"")
+set_source_files_properties(link/link_format.cpp PROPERTIES COMPILE_OPTIONS "-DMICROSIMS_VERSION=\"${PROJECT_VERSION}\"")
 # A page's module has its own copy, with the rows of one sim (web/module/own_sim.cpp.in).
 set_source_files_properties(migrations/table.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 compile_together(stage-model)

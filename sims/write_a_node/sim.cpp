@@ -4,6 +4,7 @@
 #include "write_a_node/narrator/narrator.hpp"
 #include "write_a_node/story.hpp"
 #include "write_a_node/view/view.hpp"
+#include "write_a_node/workbench.hpp"
 
 namespace microsims {
 namespace write_a_node_sim {
@@ -19,6 +20,10 @@ class WriteANodeView : public ViewOf<WriteANode> {
     draw_scene(canvas, area, model);
   }
 };
+
+std::unique_ptr<Session> make_workbench(const Sim& sim, std::uint32_t seed) {
+  return std::make_unique<Workbench>(sim, seed);
+}
 
 std::array<Text, 3> things_to_try() {
   return {texts::try_1, texts::try_2, texts::try_3};
@@ -37,7 +42,8 @@ const Sim write_a_node = sim_of<write_a_node_sim::WriteANode, write_a_node_sim::
     .only_first = "challenge,run,find,reset",
     .tasks = write_a_node_sim::node_story,
     .moments = write_a_node_sim::moments,
-    .make_editor = write_a_node_sim::make_node_editor,
+    .make_session = write_a_node_sim::make_workbench,
+    .starts_runs_afresh = true,
     .things_to_try = write_a_node_sim::things_to_try,
 });
 

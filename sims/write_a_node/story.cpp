@@ -28,7 +28,7 @@ using tasks::Attempt, tasks::miss, tasks::note, tasks::Status, tasks::won;
 const Run* judged_own_run(const WriteANode& model) {
   if (model.search() || model.example() != Example::none) return nullptr;
   // A failed run is rewound to the cause once it has been played.
-  return model.judged() || model.now() == model.opens_at() ? model.run_shown() : nullptr;
+  return model.judged() || model.now() == model.time_to_study() ? model.run_shown() : nullptr;
 }
 
 Status own_run(const WriteANode& model, const Status& passed, Text failed) {

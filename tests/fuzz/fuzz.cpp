@@ -52,7 +52,8 @@ void play_sim(const Sim& sim, Bytes bytes) {
 void open_url(Bytes bytes) {
   const Sim& sim = *all_sims()[bytes.below(static_cast<std::uint32_t>(all_sims().size()))];
   std::vector<std::string> pieces{"&do=", "&at=", "&seed=", "@0", "@1.5", "@3,", "=true", "%2C"};
-  const Session fresh{sim, 1};
+  const auto fresh_owner = new_session(sim, 1);
+  const Session& fresh = *fresh_owner;
   for (const Control* control : fresh.controls()) pieces.push_back(control->id);
   std::string query;
   while (bytes.any()) {

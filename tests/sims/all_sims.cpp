@@ -41,7 +41,7 @@ void use(Session& session, const Control& control) {
 
 // With Experiments open; `later`: after the first thing that it asks for.
 std::unique_ptr<Session> opened(const Sim& sim, bool later) {
-  auto session = std::make_unique<Session>(sim, 1);
+  auto session = new_session(sim, 1);
   if (!sim.questions.empty()) play::set(*session, "explore", "true");
   const StatusLine status = Presenter{*session}.status_line();
   if (later && !status.value) {
@@ -153,7 +153,8 @@ TEST_CASE("Nouns and verbs go with their numbers, and no sentence is too long to
   for (const Sim* sim : tested_sims()) {
     for (std::uint32_t seed = 0; seed < 3; ++seed) {
       distributed::Generator rng{seed};
-      Session session{*sim, seed};
+      const auto session_owner = new_session(*sim, seed);
+      Session& session = *session_owner;
       for (int i = 0; i < 12; ++i) {
         play::use_any(session, rng);
         REQUIRE_FALSE(session.advance(0.7 * (i % 3)));
@@ -205,7 +206,7 @@ TEST_CASE("What a click in a picture does, the keyboard can do there too", "[all
 
 TEST_CASE("Every sim tells its state as figures too", "[all-sims]") {
   for (const Sim* sim : tested_sims()) {
-    const std::vector<Metric> metrics = Session{*sim, 1}.model().metrics();
+    const std::vector<Metric> metrics = new_session(*sim, 1)->model().metrics();
     CHECK(metrics.size() >= 2);
     for (const Metric& metric : metrics) {
       INFO(sim->id << ": " << metric.label << " " << value_text(metric));
@@ -235,7 +236,8 @@ TEST_CASE("A slider's steps lead from end to end, and it begins on one of them",
 TEST_CASE("Every message has two lanes, and everything that happens one at most", "[all-sims]") {
   for (const Sim* sim : tested_sims()) {
     distributed::Generator rng{3};
-    Session session{*sim, 3};
+    const auto session_owner = new_session(*sim, 3);
+    Session& session = *session_owner;
     int lanes = 0;  // at most, so far: nodes may have been taken away
     for (int i = 0; i < 30; ++i) {
       lanes = std::max(lanes, static_cast<int>(session.model().lanes().size()));
@@ -256,7 +258,8 @@ TEST_CASE("Every message has two lanes, and everything that happens one at most"
 
 TEST_CASE("A fault is enabled exactly when some message accepts it", "[all-sims]") {
   for (const Sim* sim : tested_sims()) {
-    Session session{*sim, 1};
+    const auto session_owner = new_session(*sim, 1);
+    Session& session = *session_owner;
     distributed::Generator rng{1};
     for (int i = 0; i < 12; ++i) {
       play::use_any(session, rng);

@@ -7,7 +7,7 @@
 #include "random/distributions.hpp"
 #include "random_input.hpp"
 #include "sanitized.hpp"
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/session/session_builder.hpp"
 #include "stage/story/story_json.hpp"
 #include "task_walk.hpp"
@@ -70,7 +70,7 @@ std::set<std::string> amounts_in(const std::string& words) {
 
 std::unique_ptr<Session> open_page(const Sim& sim, const std::string& query,
                                    std::string book = {}) {
-  auto session = std::make_unique<Session>(sim, SessionBuilder::seed_of(query));
+  auto session = new_session(sim, SessionBuilder::seed_of(query));
   const OpenedUrl opened =
       SessionBuilder{*session}.open(query, {.is_page = true, .book = std::move(book)});
   for (const UrlWarning& warning : opened.warnings) FAIL_CHECK(query << ": " << warning.words());
@@ -88,7 +88,7 @@ TEST_CASE("Under any author's settings, no task starts lost and its solution win
       distributed::Generator rng{seed};
       const std::string settings = random_settings(*sim, rng);
       CHECK(open_page(*sim, settings + "story=1")->tasks().is_in_task());
-      for (const std::string_view id : Session{*sim, 1}.navigator().task_ids()) {
+      for (const std::string_view id : new_session(*sim, 1)->navigator().task_ids()) {
         INFO(sim->id << "#" << settings << "task=" << id);
         const auto session = open_page(*sim, phrase({settings, "task=", id}));
         REQUIRE(session->navigator().current_task() == id);

@@ -160,7 +160,8 @@ std::vector<Value> extremes_of(const Control& control) {
 TEST_CASE("Every step and puzzle fits both boards, from its start to its result",
           "[all-sims][boards]") {
   check_each_board([](const Sim& sim, BoardCheck& check) {
-    Session session{sim, 1};
+    const auto session_owner = new_session(sim, 1);
+    Session& session = *session_owner;
     for (const std::string_view id : session.navigator().task_ids()) {
       REQUIRE_FALSE(session.navigator().open_task(id));
       for (int press = 0; session.tasks().screen() != TaskPlayer::Screen::result; ++press) {
@@ -180,7 +181,8 @@ TEST_CASE("Every step and puzzle fits both boards, from its start to its result"
 
 TEST_CASE("A result has at most one stamp, one bubble and two labels", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
-    Session session{*sim, 1};
+    const auto session_owner = new_session(*sim, 1);
+    Session& session = *session_owner;
     for (const std::string_view id : session.navigator().task_ids()) {
       play::open_task(session, id);
       play::do_it_for_me(session);
@@ -199,7 +201,8 @@ TEST_CASE("A result has at most one stamp, one bubble and two labels", "[all-sim
 TEST_CASE("Wrong moves fit both boards", "[all-sims][boards]") {
   check_each_board([](const Sim& sim, BoardCheck& check) {
     for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 1 : 4); ++seed) {
-      Session session{sim, seed};
+      const auto session_owner = new_session(sim, seed);
+      Session& session = *session_owner;
       distributed::Generator rng{seed};
       for (const std::string_view id : session.navigator().task_ids()) {
         play::open_task(session, id);
@@ -228,11 +231,13 @@ TEST_CASE("Wrong moves fit both boards", "[all-sims][boards]") {
 TEST_CASE("The Simulation view fits both boards at the extremes of each control",
           "[all-sims][boards]") {
   check_each_board([](const Sim& sim, BoardCheck& check) {
-    const Session plain{sim, 1};
+    const auto plain_owner = new_session(sim, 1);
+    const Session& plain = *plain_owner;
     for (const Control& varied : plain.model().controls().all()) {
       if (varied.place != ControlPlace::panel) continue;
       for (const Value& value : extremes_of(varied)) {
-        Session session{sim, 1};
+        const auto session_owner = new_session(sim, 1);
+        Session& session = *session_owner;
         session.navigator().play_freely();
         if (session.set(varied.id, value)) continue;
         check.observe(session);
@@ -259,7 +264,8 @@ TEST_CASE("The Simulation view fits both boards at the extremes of each control"
 TEST_CASE("The tests of Topology's scorecard fit both boards", "[all-sims][boards]") {
   check_each_board([](const Sim& sim, BoardCheck& check) {
     if (sim.id != "replication-topology-comparison") return;
-    Session session{sim, 1};
+    const auto session_owner = new_session(sim, 1);
+    Session& session = *session_owner;
     session.navigator().play_freely();
     for (const char* moves :
          {"test-latency", "replication=majority", "test-reads", "reads-see=stale", "test-conflicts",

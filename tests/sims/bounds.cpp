@@ -36,7 +36,8 @@ TEST_CASE("Clients that ask again and again while no time passes leave a sim sma
     for (const Control& control : model->controls().all()) {
       if (!asks(control)) continue;
       const std::size_t before = bytes_in_use();
-      Session session{*sim, 1};
+      const auto session_owner = new_session(*sim, 1);
+      Session& session = *session_owner;
       // Until there is no room for more, if that is how it stays small.
       for (int i = 0; i < 1500 && !session.press(control.id); ++i) {
       }

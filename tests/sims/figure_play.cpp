@@ -5,8 +5,8 @@
 
 #include "random/distributions.hpp"
 #include "random_input.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/narration/presenter.hpp"
-#include "stage/session/link_format.hpp"
 
 using namespace microsims;
 

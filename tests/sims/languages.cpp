@@ -102,14 +102,15 @@ class MaskedLanguage {
 template <typename Observer>
 void play_in_any_language(const Sim& sim, std::uint32_t seed, Observer observe) {
   distributed::Generator rng{seed};
-  Session session{sim, seed};
+  const auto session_owner = new_session(sim, seed);
+  Session& session = *session_owner;
   observe(session);
   for (int step = 0; step < (MICROSIMS_SANITIZED ? 6 : 24); ++step) {
     const StatusLine status = Presenter{session}.status_line();
     const Control* next = session.find(status.control);
     const bool follows =
         next && next->is_enabled() && (status.value || next->kind == ControlKind::button);
-    if (follows && (seed == 1 || step % 2 == 0) && !session.editor()) {
+    if (follows && (seed == 1 || step % 2 == 0) && !sim.starts_runs_afresh) {
       play::follow(session, status);
     } else {
       play::use_any(session, rng);

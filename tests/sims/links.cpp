@@ -20,7 +20,8 @@ TEST_CASE("A link to settings opens whole, also where one setting depends on a l
 TEST_CASE("No migration touches a handwritten link that has only today's names",
           "[links][all-sims]") {
   for (const Sim* sim : all_sims()) {
-    const Session session{*sim, 1};
+    const auto session_owner = new_session(*sim, 1);
+    const Session& session = *session_owner;
     std::string settings = "seed=1&speed=1";
     std::string moves;
     for (const Control* control : session.controls()) {

@@ -92,17 +92,18 @@ void Player::use(const Control& control) {
   // A message that cannot be disturbed says so; nothing else is refused.
   if (!fault_of(id)) expect(!error, error ? error->words() : "");
   if (id == "other-run") seen_.clear();
-  if (!session_.editor()) return;
-  // The editor may restart the run. Its search results aren't stored in links, and Run clears them.
-  if (session_.run().working() && below(4) == 0)
+  if (!session_.sim().starts_runs_afresh) return;
+  const bool is_search = id == "find";
+  // Write a Node may restart the run. Its search results aren't stored in links, and Run clears them.
+  if (session_.work().is_pending() && below(4) == 0)
     expect(!session_.advance(0), "the work does not end");
-  if (session_.run().working() || session_.editor()->owns(id)) {
+  if (session_.work().is_pending() || is_search) {
     const std::string broken = broken_promise(session_.sim(), session_.model());
     expect(broken.empty(), broken);
     open_page();
     expect(!session_.press("run"), "Run is refused");
   }
-  if (session_.editor()->owns(id)) {
+  if (is_search) {
     seen_.clear();
     session_.timeline().go_to(session_.timeline().end());
   }

@@ -12,6 +12,7 @@
 //
 // The numbers come from a seeded generator in the tests, and from a fuzzer in tools/fuzz.
 
+#include <memory>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -28,7 +29,7 @@ struct Complaint : std::runtime_error {
 class Player {
  public:
   Player(const microsims::Sim& sim, std::uint32_t seed, Draw draw)
-      : draw_(draw), session_(sim, seed) {
+      : draw_(draw), owner_(microsims::new_session(sim, seed)) {
     observe();
   }
 
@@ -51,7 +52,8 @@ class Player {
   void open_page();
 
   Draw draw_;
-  microsims::Session session_;
+  std::unique_ptr<microsims::Session> owner_;
+  microsims::Session& session_ = *owner_;
   // When, and what was told then. The last look at an instant is the one that seeking it comes back to.
   std::vector<std::pair<microsims::Milliseconds, std::string>> seen_;
 };

@@ -209,7 +209,7 @@ TEST_CASE("A replay can be reversed, no setting changes silently, and Undo resto
   const char* asked = std::getenv("RANDOM_RUNS");
   for (const Sim* sim : tested_sims()) {
     // An editor has its own Undo, and each of its runs starts afresh.
-    if (sim->make_editor) continue;
+    if (sim->starts_runs_afresh) continue;
     const bool is_slow = is_listed(sim->id, "read-replica-load,grow-a-database");
     int runs = MICROSIMS_SANITIZED || is_slow ? 1 : 3;
     if (asked) runs = std::atoi(asked);

@@ -52,7 +52,7 @@ TEST_CASE("Settings holds only settings, and each declares its effect", "[all-si
 
 TEST_CASE("A setting that is changed during a run has its declared effect", "[all-sims]") {
   for (const Sim* sim : tested_sims()) {
-    if (sim->make_editor) continue;
+    if (sim->starts_runs_afresh) continue;
     const auto declared = sim->make_model(1);
     for (const Control& control : declared->controls().all()) {
       const auto effect = control.declared_effect;
@@ -120,7 +120,7 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
           "[all-sims][at-random]") {
   constexpr std::uint32_t seeds = MICROSIMS_SANITIZED ? 1 : 6;
   for (const Sim* sim : tested_sims()) {
-    if (sim->make_editor) continue;
+    if (sim->starts_runs_afresh) continue;
     for (std::uint32_t seed = 1; seed <= seeds; ++seed) {
       const auto session = play::open(*sim, "");
       session->navigator().show_simulation();

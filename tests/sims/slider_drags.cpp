@@ -50,7 +50,7 @@ void wiggle_slider(Session& session, const std::string& id) {
 TEST_CASE("A drag of any slider leaves one command, which a link replays and one Undo takes back",
           "[all-sims][slider-drags]") {
   for (const Sim* sim : tested_sims()) {
-    if (sim->make_editor) continue;  // it has no Undo
+    if (sim->starts_runs_afresh) continue;  // it has no Undo
     for (const std::string& id : logged_sliders(*simulation_to_drag_in(*sim))) {
       INFO(sim->id << ": " << id);
       const auto session = simulation_to_drag_in(*sim);

@@ -1,6 +1,6 @@
 #include "snapshot.hpp"
 
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/text/text.hpp"
 
 using namespace microsims;

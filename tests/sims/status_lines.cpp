@@ -29,7 +29,8 @@ void play_at_random(const Sim& sim, const std::function<void(const Session&)>& o
   if (const char* asked = std::getenv("RANDOM_STORIES"))
     seeds = static_cast<std::uint32_t>(std::atoi(asked));
   for (std::uint32_t seed = 1; seed <= seeds; ++seed) {
-    Session session{sim, seed};
+    const auto session_owner = new_session(sim, seed);
+    Session& session = *session_owner;
     distributed::Generator rng{seed};
     for (int step = 0; step < 20; ++step) {
       // Chance alone seldom gets far into a story.
@@ -139,7 +140,7 @@ TEST_CASE("A sentence without a ground is found", "[story][cross-sim]") {
     StringTable table{sim.texts()};
     REQUIRE_FALSE(table.set("saves_orders", sentence));
     const StringTable* before = set_string_table(&table);
-    const std::string fault = play::unfounded(Session{sim, 1}, "");
+    const std::string fault = play::unfounded(*new_session(sim, 1), "");
     set_string_table(before);
     return fault.substr(0, fault.find(':'));
   };

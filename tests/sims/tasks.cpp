@@ -24,10 +24,10 @@ namespace {
 
 using TaskScreen = TaskPlayer::Screen;
 
-// A sim with an editor is played there, and tests/sims/write_a_node/story.cpp has its own rules.
+// Write a Node is played in its editor, and tests/sims/write_a_node/story.cpp has its own rules.
 std::vector<const Sim*> sims_played_in_scene() {
   std::vector<const Sim*> sims = tested_sims();
-  std::erase_if(sims, [](const Sim* sim) { return sim->make_editor; });
+  std::erase_if(sims, [](const Sim* sim) { return sim->starts_runs_afresh; });
   return sims;
 }
 
@@ -75,7 +75,7 @@ TEST_CASE("A story has steps, predictions and puzzles", "[all-sims][tasks]") {
            std::count_if(story.puzzles.begin(), story.puzzles.end(),
                          [](const auto& puzzle) { return !puzzle.is_bonus; }) <= 3));
     // A sim with an editor opens with a question about a program, and its last step is its puzzle.
-    const bool has_editor = sim->make_editor != nullptr;
+    const bool has_editor = sim->starts_runs_afresh;
     CHECK(story.puzzles.empty() == has_editor);
     const tasks::Task& first = story.steps.front();
     CHECK((first.start.empty() && first.seed == 0 && first.asks() == has_editor));
@@ -113,14 +113,16 @@ TEST_CASE("No task is done at its start, and its solution does it with any seed"
           "[all-sims][tasks][random-runs]") {
   for (const Sim* sim : tested_sims()) {
     for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-      Session in_order{*sim, seed};
+      const auto in_order_owner = new_session(*sim, seed);
+      Session& in_order = *in_order_owner;
       for (const std::string_view id : in_order.navigator().task_ids()) {
         INFO(sim->id << ", " << id << ", seed " << seed);
         REQUIRE(in_order.navigator().current_task() == id);
         play::do_it_for_me(in_order);
         in_order.navigator().advance_story();
 
-        Session alone{*sim, seed};
+        const auto alone_owner = new_session(*sim, seed);
+        Session& alone = *alone_owner;
         REQUIRE_FALSE(alone.navigator().open_task(id));
         const tasks::Task& task = alone.tasks().task();
         if (task.asks() && !task.controls.empty()) alone.navigator().advance_story(0);
@@ -176,7 +178,8 @@ TEST_CASE("The move that spends a budget is announced", "[all-sims][puzzles]") {
       if (most == 0) continue;
       INFO(sim->id << ", " << puzzle.texts.id);
       const std::string spent = fill(puzzle.sentences().budget, {{"used", most}, {"most", most}});
-      Session session{*sim, 1};
+      const auto session_owner = new_session(*sim, 1);
+      Session& session = *session_owner;
       play::open_task(session, puzzle.texts.id);
       Announcer announcer{session};
       const auto is_spent = [&] {
@@ -195,7 +198,8 @@ TEST_CASE("The move that spends a budget is announced", "[all-sims][puzzles]") {
 TEST_CASE("Nothing is announced on top of a new step, its result or the recap",
           "[all-sims][tasks][announcer]") {
   for (const Sim* sim : tested_sims()) {
-    Session session{*sim, 1};
+    const auto session_owner = new_session(*sim, 1);
+    Session& session = *session_owner;
     Announcer announcer{session};
     const tasks::Task& step = sim->tasks().steps[1];
     INFO(sim->id << ", " << step.texts.id);
@@ -214,7 +218,8 @@ TEST_CASE("Nothing is announced on top of a new step, its result or the recap",
 
 TEST_CASE("A task's sentences fit, and no solution drags on", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
-    Session session{*sim, 1};
+    const auto session_owner = new_session(*sim, 1);
+    Session& session = *session_owner;
     for (const std::string_view id : session.navigator().task_ids()) {
       const std::size_t answers = 3;
       for (std::size_t answer = 0; answer < answers; ++answer) {
@@ -239,7 +244,8 @@ TEST_CASE("A task's sentences fit, and no solution drags on", "[all-sims][tasks]
 
 TEST_CASE("A link opens its task at the same result, and earns nothing", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
-    Session session{*sim, 3};
+    const auto session_owner = new_session(*sim, 3);
+    Session& session = *session_owner;
     for (const std::string_view id : session.navigator().task_ids()) {
       INFO(sim->id << ", " << id);
       CHECK(play::open(*sim, play::link_to(session))->navigator().current_task() == id);
@@ -359,7 +365,8 @@ TEST_CASE("The first step and two more are done in the picture", "[all-sims][tas
 
 TEST_CASE("A visit to the Simulation view changes nothing in a task", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
-    Session session{*sim, 1};
+    const auto session_owner = new_session(*sim, 1);
+    Session& session = *session_owner;
     const auto plain = play::open(*sim, "?story=0&seed=1");
     distributed::Generator rng{1};
     for (const std::string_view id : session.navigator().task_ids()) {
@@ -382,7 +389,8 @@ TEST_CASE("A visit to the Simulation view changes nothing in a task", "[all-sims
 
 TEST_CASE("The hand points only at a move that a step offers", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
-    Session session{*sim, 1};
+    const auto session_owner = new_session(*sim, 1);
+    Session& session = *session_owner;
     for (const std::string_view id : session.navigator().task_ids()) {
       INFO(sim->id << ", " << id);
       play::open_task(session, id);
@@ -399,7 +407,7 @@ TEST_CASE("The recap can picture each task, and only a task", "[all-sims][tasks]
   const Still still{.width = 640, .pixel_ratio = 0.5f, .scene_height = 360};
   for (const Sim* sim : tested_sims()) {
     CHECK_FALSE(render_solved_task(*sim, PageSettings{*sim, {1}, 1}, "end", still));
-    for (const std::string_view id : Session{*sim, 1}.navigator().task_ids()) {
+    for (const std::string_view id : new_session(*sim, 1)->navigator().task_ids()) {
       INFO(sim->id << ", " << id);
       const auto picture = render_solved_task(*sim, PageSettings{*sim, {1}, 1}, id, still);
       REQUIRE(picture);

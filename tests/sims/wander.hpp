@@ -20,7 +20,8 @@ void observe_model(const microsims::Session& session, Observer& observe) {
 template <typename M, typename Observer>
 void fiddle(const microsims::Sim& sim, std::uint32_t seeds, int steps, Observer observe) {
   for (std::uint32_t seed = 0; seed < seeds; ++seed) {
-    microsims::Session session{sim, seed};
+    const auto session_owner = microsims::new_session(sim, seed);
+    microsims::Session& session = *session_owner;
     distributed::Generator rng{seed};
     observe_model<M>(session, observe);
     for (int step = 0; step < steps; ++step) {

@@ -31,7 +31,7 @@ std::map<std::string_view, WindDown<Model>>& endings() {
 class RandomRun {
  public:
   RandomRun(const Sim& sim, std::uint32_t seed)
-      : session_(sim, seed), rng_(seed), ending_(endings()[sim.id]) {
+      : owner_(new_session(sim, seed)), rng_(seed), ending_(endings()[sim.id]) {
     session_.navigator().show_simulation();
   }
 
@@ -113,7 +113,8 @@ class RandomRun {
     return false;
   }
 
-  Session session_;
+  std::unique_ptr<Session> owner_;
+  Session& session_ = *owner_;
   distributed::Generator rng_;
   WindDown<Model> ending_;
   std::map<std::string, bool> is_used_;

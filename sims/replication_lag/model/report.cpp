@@ -16,8 +16,6 @@ namespace texts = replication_lag_texts;
 
 namespace {
 
-constexpr const char* mode_ids[] = {"asynchronous", "semi-synchronous", "synchronous"};
-
 // In the order of ReplicaSetEvent::Kind; the entry for a read covers only fresh reads.
 struct EventText {
   MarkKind kind;
@@ -154,7 +152,7 @@ std::vector<Metric> ReplicationLag::metrics() const {
 
 void ReplicationLag::state(Json& json) const {
   const SingleLeader& cluster = protocol_.cluster();
-  json.member("mode", mode_ids[static_cast<int>(settings_.mode)]);
+  json.member("mode", std::get<std::string>(controls().find("mode")->value()));
   json.member("degraded", cluster.degraded());
   json.member("leader", id(protocol_.leader()));
   json.member("clockMs", ms(protocol_.now()));

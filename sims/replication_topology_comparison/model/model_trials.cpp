@@ -66,8 +66,8 @@ void ReplicationTopologyComparison::set_up(NodeId node, bool up) {
 // Leaders that wait for replicas have left "Low" behind, which matters more than what two leaders do.
 const Control& ReplicationTopologyComparison::switch_of(TrialKind kind) const {
   const bool waits_for_replicas = rules_.replication != Replication::asynchronous;
-  if (kind == TrialKind::latency && waits_for_replicas) return *controls_.find("replication");
-  return *controls_.find(texts::switch_of(kind).id);
+  if (kind == TrialKind::latency && waits_for_replicas) return *controls().find("replication");
+  return *controls().find(texts::switch_of(kind).id);
 }
 
 ReplicationTopologyComparison::TrialConditions ReplicationTopologyComparison::conditions_of(

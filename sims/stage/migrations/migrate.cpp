@@ -2,8 +2,8 @@
 
 #include <array>
 
+#include "stage/link/link_format.hpp"
 #include "stage/migrations/table.hpp"
-#include "stage/session/link_format.hpp"
 #include "stage/texts.hpp"
 
 namespace microsims {

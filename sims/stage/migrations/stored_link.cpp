@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 
 namespace microsims {
 namespace {

@@ -22,9 +22,15 @@ Milliseconds Model::run(Milliseconds max_time) {
   return max_time - left;
 }
 
+// Controls change their model even if it is const, so they always need it as a mutable one.
+void Model::declare_again() const {
+  lacks_controls_ = false;
+  const_cast<Model*>(this)->declare();
+}
+
 void Model::record_command(std::string_view id, const std::optional<Value>& value,
                            std::string words) {
-  const Control* control = controls_.find(id);
+  const Control* control = controls().find(id);
   record_.command(now_, id, value, std::move(words),
                   control ? control->current_mark_kind() : MarkKind::act);
 }

@@ -49,10 +49,13 @@ class Model {
   virtual ~Model() = default;
   Model& operator=(const Model&) = delete;  // the controls hold pointers into their own model
 
-  /// A deep copy, whose controls are bound to the copy.
+  /// The same as the concrete class's copy constructor: a deep copy, with controls of its own.
   virtual std::unique_ptr<Model> copy() const = 0;
 
-  const Controls& controls() const { return controls_; }
+  const Controls& controls() const {
+    if (lacks_controls_) declare_again();
+    return controls_;
+  }
   const Record& record() const { return record_; }
 
   /// Simulated time since construction, not counting idle time that run() skipped.
@@ -86,6 +89,10 @@ class Model {
   /// user acts (merely choosing an option doesn't count), and the status line says what to do. The pause
   /// isn't part of the run. The situation must last at least 20 ms.
   virtual std::string_view moment() const { return {}; }
+
+  /// A time that explains how the run ended, such as that of a failure's cause. Playback returns there
+  /// when it first reaches the end, and doesn't suggest playing on.
+  virtual std::optional<Milliseconds> time_to_study() const { return std::nullopt; }
 
   /// The playback speed multiplier right now: up to 15 during a wait, and down to 0.2 while
   /// something important happens. This changes only how fast the run is shown, not its results.
@@ -122,10 +129,10 @@ class Model {
 
  protected:
   Model() = default;
-  /// Copies everything but the controls, which point into the original. copy() declares them again.
-  Model(const Model& other) : record_(other.record_), now_(other.now_) {}
+  /// The controls point into the original, so the copy declares its own when it is first asked for them.
+  Model(const Model& other) : record_(other.record_), now_(other.now_), lacks_controls_(true) {}
 
-  /// Declares the controls. Called once by the concrete class's constructor and once for each copy.
+  /// Declares the controls. Called once by the concrete class's constructor, and at most once for each copy.
   virtual void declare() = 0;
 
   /// Advances by `time`, where 0 < time <= busy_for(). now() still returns the start of the step. One
@@ -136,11 +143,15 @@ class Model {
   /// widget, a script or a URL. Discard whatever depended on the old value.
   virtual void reset_scene() {}
 
+  /// Only for declare(). Anywhere else, use controls().
   Controls controls_{[this] { reset_scene(); }};
   Record record_;
 
  private:
+  void declare_again() const;
+
   Milliseconds now_ = 0ms;
+  mutable bool lacks_controls_ = false;
 };
 
 /// Implements copy() for a concrete model M, which derives from ModelOf<M> (the CRTP idiom). `Base`
@@ -151,9 +162,7 @@ class ModelOf : public Base {
   using Base::Base;
 
   std::unique_ptr<Model> copy() const final {
-    auto duplicate_model = std::make_unique<M>(static_cast<const M&>(*this));
-    static_cast<ModelOf&>(*duplicate_model).declare();
-    return duplicate_model;
+    return std::make_unique<M>(static_cast<const M&>(*this));
   }
 };
 

@@ -16,7 +16,7 @@ namespace microsims {
 
 class Canvas;
 class View;
-class EditorState;
+class Session;
 struct Box;
 namespace tasks {
 struct Goals;
@@ -61,9 +61,13 @@ struct Sim {
   /// The Simulation view's seed if the URL has none, for a sim in which seed 1 gives an untypical run.
   /// The story doesn't use it.
   std::uint32_t default_seed = 1;
-  /// Creates the editor's state. Null unless the user writes a program in this sim (see
-  /// editor_state.hpp).
-  std::unique_ptr<EditorState> (*make_editor)() = nullptr;
+  /// Creates a session of the sim's own kind, which keeps something from one run to the next. Null if
+  /// a plain one will do.
+  std::unique_ptr<Session> (*make_session)(const Sim&, std::uint32_t seed) = nullptr;
+  /// Whether that session starts a new run for every attempt, with whatever settings the last one left.
+  /// Such a sim has no Undo, Step or Speed. Its tasks take any settings and judge only the last run,
+  /// and it can be run before a prediction is answered.
+  bool starts_runs_afresh = false;
   /// Whether the scene is drawn on a board (cast/board.hpp), and what the board shows in the
   /// Simulation view.
   bool has_board = false;

@@ -209,8 +209,8 @@ bool Announcer::story_says_it_all(const Snapshot& now) const {
   if (session_->simulation().is_on_screen()) return false;
   if (!player.is_in_task() || now.task != announced_.task) return true;
   const TaskPlayer::Screen screen = player.screen();
-  // A program can be run before the question is answered, and the story doesn't report that run.
-  if (screen == TaskPlayer::Screen::question) return !session_->editor();
+  // Such a sim can be run before the question is answered, and the story doesn't report that run.
+  if (screen == TaskPlayer::Screen::question) return !session_->sim().starts_runs_afresh;
   return screen == TaskPlayer::Screen::result && !player.has_played_on();
 }
 

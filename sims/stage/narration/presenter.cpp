@@ -69,9 +69,8 @@ std::string Presenter::experiment_results() const {
 // The control that comes with the status line must be one that the user can operate.
 StatusLine Presenter::with_usable_control(StatusLine status) const {
   const auto is_usable = [this](const Control& control) {
-    // A script that follows the status line can run a program whatever step is on screen.
     return control.is_enabled() && session_.page().offers(control) &&
-           (session_.editor() || !session_.tasks().locks(control.id));
+           (session_.sim().starts_runs_afresh || !session_.tasks().locks(control.id));
   };
   const Control* suggested = session_.find(status.control);
   const bool can_follow = suggested && is_usable(*suggested);
@@ -102,8 +101,7 @@ bool Presenter::should_suggest_play() const {
   const Model& model = session_.model();
   if (!session_.playback().paused() || !model.moving() || !session_.page().shows_timeline())
     return false;
-  // Don't suggest Play at the point where the user's program failed, so that they study the failure.
-  return !(session_.editor() && session_.editor()->program_failure_time(model) == model.now());
+  return model.time_to_study() != model.now();
 }
 
 }  // namespace microsims

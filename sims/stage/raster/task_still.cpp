@@ -9,7 +9,8 @@ namespace microsims {
 
 std::optional<Bitmap> render_solved_task(const Sim& sim, const PageSettings& settings,
                                          std::string_view id, const Still& still) {
-  Session session{sim, settings.story_seed()};
+  const auto own_session = new_session(sim, settings.story_seed());
+  Session& session = *own_session;
   session.run().use_page_settings(settings);
   if (!sim.tasks || session.navigator().open_task(id)) return std::nullopt;
   if (session.tasks().task().asks()) session.navigator().advance_story();

@@ -1,24 +1,28 @@
 #pragma once
-// The run on screen: its settings, its timeline, its clock and the controls that act on it. It knows
-// nothing about views, tasks or Undo.
+// The run on screen: its settings, its timeline, its clock, the controls that act on it and
+// any work that is in progress on it. It knows nothing about views, tasks or Undo.
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "stage/session/editor_state.hpp"
 #include "stage/session/page_settings.hpp"
 #include "stage/session/run_recipe.hpp"
+#include "stage/session/work.hpp"
 #include "stage/timeline/playback.hpp"
 
 namespace microsims {
 
+/// Creates a model with its defaults, from a seed.
+using ModelFactory = std::function<std::unique_ptr<Model>(std::uint64_t)>;
+
 class ActiveRun {
  public:
   /// The first run is that of the story's first step, if the sim has a story.
-  ActiveRun(const Sim& sim, std::uint32_t seed);
+  ActiveRun(const Sim& sim, std::uint32_t seed, ModelFactory make_model);
   // Not copyable, because its members hold references to each other.
   ActiveRun(const ActiveRun&) = delete;
   ActiveRun& operator=(const ActiveRun&) = delete;
@@ -33,10 +37,8 @@ class ActiveRun {
   const Timeline& timeline() const { return timeline_; }
   Playback& playback() { return playback_; }
   const Playback& playback() const { return playback_; }
-  /// Null if this sim has no code editor.
-  EditorState* editor() const { return editor_.get(); }
-  /// Whether the editor has background work to do.
-  bool working() const { return editor_ && editor_->working(); }
+  Work& work() { return work_; }
+  const Work& work() const { return work_; }
   /// Whether no command has been given and no time has passed.
   bool is_empty() const { return timeline_.end() == Timeline::Position{}; }
 
@@ -49,15 +51,27 @@ class ActiveRun {
   /// The set in which to look up this id: the built-in controls or the model's.
   const Controls& control_set_for(std::string_view id) const;
   bool is_builtin(std::string_view id) const { return builtin_controls_.find(id) != nullptr; }
+  /// Whether this is a control of the model or a fault. The other built-in controls leave the model alone.
+  bool is_move(std::string_view id) const;
   Controls& builtin_controls() { return builtin_controls_; }
   /// Call this after declaring the built-in controls, since controls() points to them.
   void rebuild_control_list();
 
+  // Jumping within the run, as work().
+
+  void jump_to(Timeline::Position position);
+  /// Calls `action`, which jumps to that position, once the jump no longer takes any time.
+  void prepare_jump(Timeline::Position position, Callback<void()> action);
+
   // Replacing the run.
 
-  std::unique_ptr<Model> new_model(const InitialSettings& settings) const;
-  /// Puts an empty run on screen. Every new run after the first begins here.
+  /// Writes the settings that it has applied to `query`, if there is one.
+  std::unique_ptr<Model> new_model(const InitialSettings& settings,
+                                   std::string* query = nullptr) const;
+  /// Puts an empty run on screen.
   void start(InitialSettings settings);
+  /// Puts a run on screen that began with these settings. Every new run after the first comes through here.
+  void start(InitialSettings settings, Timeline timeline);
   /// Swaps the run on screen with one that was set aside. Call after_jump() if the new one has a model.
   void exchange(InitialSettings& initial, Timeline& timeline);
   /// Call this when the timeline has jumped, or holds another run.
@@ -67,12 +81,19 @@ class ActiveRun {
 
   // Gestures. Undo takes back everything between the two calls at once.
 
-  void begin_gesture() { gesture_ = Gesture::begun; }
-  void end_gesture() { gesture_ = Gesture::none; }
-  /// Call this once for each move or replacement of the run. Returns whether it continues a gesture.
-  bool add_to_gesture();
+  /// Numbers the gestures from 1. Outside any, it is 0.
+  using Gesture = std::uint64_t;
+
+  void begin_gesture() { gesture_ = ++gestures_begun_; }
+  void end_gesture() { gesture_ = 0; }
+  Gesture gesture() const { return gesture_; }
+  /// Whether the current gesture has changed the run already.
+  bool is_mid_gesture() const { return gesture_ != 0 && gesture_ == last_acting_gesture_; }
+  /// Call this once for each move or replacement of the run, with the gesture that asked for it. That may
+  /// have ended since. Returns whether the change continues the gesture.
+  bool add_to_gesture(Gesture gesture);
   /// After a rewind, the rest of a gesture no longer follows its first part.
-  void interrupt_gesture();
+  void interrupt_gesture() { last_acting_gesture_ = 0; }
 
   /// A caller compares these with their earlier values to find out whether anything has happened.
   struct Counters {
@@ -84,18 +105,19 @@ class ActiveRun {
   void count_jump();
 
  private:
-  enum class Gesture { none, begun, has_acted };
-
   const Sim* sim_;
   Controls builtin_controls_;
   PageSettings settings_;
   InitialSettings initial_;
-  std::unique_ptr<EditorState> editor_;
+  ModelFactory make_model_;
   Timeline timeline_;
   Playback playback_;
   std::vector<const Control*> controls_;
-  Gesture gesture_ = Gesture::none;
+  Gesture gesture_ = 0;
+  Gesture gestures_begun_ = 0;
+  Gesture last_acting_gesture_ = 0;
   Counters counters_;
+  Work work_;
 };
 
 }  // namespace microsims

@@ -47,14 +47,14 @@ void declare_pause(Controls& controls, Session& session) {
 
 // Declares the controls that move through the run: back, forward, the time slider, and the button
 // that switches to the other run after a fork.
-void declare_navigation(Controls& controls, Timeline& timeline) {
+void declare_navigation(Controls& controls, ActiveRun& run) {
+  Timeline& timeline = run.timeline();
   controls
       .button("time-back", stage_texts::time_back,
-              [&timeline] { timeline.go_to(timeline.previous_stop()); })
+              [&run] { run.jump_to(run.timeline().previous_stop()); })
       .enabled = [&timeline] { return timeline.position() != timeline.beginning(); };
   controls
-      .button("time-on", stage_texts::time_on,
-              [&timeline] { timeline.go_to(timeline.next_stop()); })
+      .button("time-on", stage_texts::time_on, [&run] { run.jump_to(run.timeline().next_stop()); })
       .enabled = [&timeline] { return !timeline.at_end(); };
   Control& time = controls.slider(
       "time", stage_texts::time,
@@ -62,11 +62,11 @@ void declare_navigation(Controls& controls, Timeline& timeline) {
         return Range{seconds_of(timeline.beginning().at), seconds_of(timeline.end().at), 0.001};
       },
       [&timeline] { return seconds_of(timeline.now()); },
-      [&timeline](double seconds) {
+      [&run, &timeline](double seconds) {
         // The left end of the slider is before all commands, even those given at time zero.
         const Milliseconds at = std::min(milliseconds_of(seconds), timeline.end().at);
-        timeline.go_to(at <= timeline.beginning().at ? timeline.beginning()
-                                                     : timeline.position_at(at));
+        run.jump_to(at <= timeline.beginning().at ? timeline.beginning()
+                                                  : timeline.position_at(at));
       });
   time.value_text = [&timeline] { return describe_position(timeline); };
   time.enabled = [&timeline] { return timeline.end().at > timeline.beginning().at; };
@@ -143,7 +143,7 @@ void declare_all(Controls& controls, Session& session, PageState& page) {
 
   const std::size_t first_timeline_index = controls.all().size();
   declare_pause(controls, session);
-  declare_navigation(controls, session.timeline());
+  declare_navigation(controls, session.run());
   if (!session.model().lanes().empty()) {
     declare_panel_toggle(controls, "diagram", stage_texts::diagram, page, Panel::messages);
     declare_faults(controls, session.timeline());
@@ -152,8 +152,7 @@ void declare_all(Controls& controls, Session& session, PageState& page) {
 
   const std::size_t first_explore_index = controls.all().size();
   if (has_experiments) declare_question(controls, page);
-  // Beside an editor, the page has no room for the clock's settings.
-  if (!session.editor()) {
+  if (!session.sim().starts_runs_afresh) {
     controls.group(stage_texts::time);
     controls.button("step", stage_texts::step, [&session] { session.step(); });
     declare_speed(controls, session.playback());

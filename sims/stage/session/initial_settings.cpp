@@ -1,6 +1,6 @@
 #include "stage/session/initial_settings.hpp"
 
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 
 namespace microsims {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/session/session_builder.hpp"
 #include "stage/text/figures.hpp"
 #include "stage/texts.hpp"
@@ -48,9 +48,7 @@ std::vector<TimedCommand> commands_to_store(const Session& session) {
 // What the run on screen started from, and the open panel.
 std::string start_query(const Session& session) {
   std::string query;
-  const auto initial_model = session.sim().make_model(session.run().initial().seed);
-  if (session.editor()) session.editor()->attach_program(*initial_model);
-  session.run().initial().apply_to(*initial_model, &query);
+  const auto initial_model = session.run().new_model(session.run().initial(), &query);
   const PageState& page = session.page();
   if (page.panel() == Panel::experiments) {
     query += "explore=true&";
@@ -59,7 +57,7 @@ std::string start_query(const Session& session) {
   if (page.panel() == Panel::messages) query += "diagram=true&";
   append(query, {task_parameter(session), "link-version=", link_version(),
                  "&seed=", session.run().initial().seed});
-  if (session.editor()) query += session.editor()->query(*initial_model);
+  query += session.own_query(*initial_model);
   return query;
 }
 
@@ -67,7 +65,8 @@ std::string start_query(const Session& session) {
 
 std::string settings_query(const Session& session) {
   // A task opens at its start, whatever its learner has changed since.
-  if (session.tasks().is_in_task() && !session.editor()) return start_query(session);
+  if (session.tasks().is_in_task() && !session.sim().starts_runs_afresh)
+    return start_query(session);
   // Apply each setting to a fresh model, as opening the link would, and omit any that it rejects.
   auto trial_model = session.sim().make_model(session.run().initial().seed);
   std::vector<const Control*> applied;
@@ -102,7 +101,7 @@ std::string settings_query(const Session& session) {
   }
   append(query, {task_parameter(session), "link-version=", link_version(),
                  "&seed=", session.run().initial().seed});
-  if (session.editor()) query += session.editor()->query(session.model());
+  query += session.own_query(session.model());
 
   // A later setting can enable or undo an earlier toggle: changing the number of servers restarts a
   // stopped one, for example. Restore such toggles with commands at time zero.
@@ -142,7 +141,7 @@ std::optional<Error> moment_query(const Session& session, std::string& query) {
 
 std::unique_ptr<Session> open_link(const Sim& sim, std::string_view query,
                                    std::vector<std::string>& warnings) {
-  auto session = std::make_unique<Session>(sim, SessionBuilder::seed_of(query));
+  auto session = new_session(sim, SessionBuilder::seed_of(query));
   const OpenedUrl opened = SessionBuilder{*session}.open(query);
   for (const UrlWarning& warning : opened.warnings) warnings.push_back(warning.words());
   return session;

@@ -1,5 +1,5 @@
 #pragma once
-// Converts between sessions and URL query strings. link_format.hpp has the syntax.
+// Converts between sessions and URL query strings. stage/link has the syntax.
 //
 //   n=5&w=3&link-version=1.2.0&seed=1                            a link to settings
 //   n=5&w=3&link-version=1.2.0&seed=1&do=simulate-write@0&at=2   a link to a moment

@@ -40,8 +40,8 @@ void Navigator::play_freely() {
 
 void Navigator::leave_story(bool can_return) {
   // An untouched first step has no run to take along, and its settings must not replace the author's.
-  const bool is_untouched =
-      tasks_.is_in_task() && tasks_.index() == 0 && run_.is_empty() && !run_.editor();
+  const bool is_untouched = tasks_.is_in_task() && tasks_.index() == 0 && run_.is_empty() &&
+                            !run_.sim().starts_runs_afresh;
   const bool needs_authors = is_untouched && run_.initial() != run_.settings().authors();
   tasks_.leave(can_return && !needs_authors && !story_place_);
   end_visit();
@@ -107,9 +107,11 @@ void Navigator::advance_story(std::optional<std::size_t> answer) {
   const std::size_t index = tasks_.index();
   switch (tasks_.screen()) {
     case TaskPlayer::Screen::question:
+      run_.work().stop();
       return tasks_.give_answer(answer);
     case TaskPlayer::Screen::task:
-      return tasks_.has_more_hints() ? tasks_.open_hint() : tasks_.show_solution();
+      return act_in_task(tasks_.has_more_hints() ? &TaskPlayer::open_hint
+                                                 : &TaskPlayer::show_solution);
     case TaskPlayer::Screen::playing:
       return run_.playback().resume();
     case TaskPlayer::Screen::result: {
@@ -127,14 +129,20 @@ void Navigator::advance_story(std::optional<std::size_t> answer) {
 }
 
 void Navigator::act_in_task(void (TaskPlayer::*action)()) {
-  // An edit replaces the run, so the step's own start is no longer there to rewind to.
-  if (run_.editor() && tasks_.is_in_task() && action == &TaskPlayer::restart) {
-    run_.editor()->stop();
+  run_.count_change();
+  if (!tasks_.is_in_task()) return;
+  if (action != &TaskPlayer::open_hint) run_.work().stop();
+  if (action == &TaskPlayer::undo && tasks_.can_undo()) {
+    run_.prepare_jump(tasks_.position_after_undo(), [this] {
+      if (tasks_.is_in_task()) tasks_.undo();
+    });
+  } else if (action == &TaskPlayer::restart && run_.sim().starts_runs_afresh) {
+    // The task's own start is no longer there to rewind to.
+    if (on_leaving_run) on_leaving_run();
     begin_task(tasks_.index(), tasks_.task().start);
-  } else if (tasks_.is_in_task()) {
+  } else {
     (tasks_.*action)();
   }
-  run_.count_change();
 }
 
 std::string Navigator::progress() const {
@@ -211,7 +219,7 @@ void Navigator::begin_task(std::size_t index, std::string_view start) {
 
 // This leaves the timeline without a model, so the caller must start or bring back another run.
 void Navigator::set_run_aside() {
-  if (run_.editor()) run_.editor()->stop();
+  if (on_leaving_run) on_leaving_run();
   auto& saved = tasks_.is_in_task() ? saved_tasks_[tasks_.index()] : saved_simulation_;
   saved = std::make_unique<SavedRun>(SavedRun{{},
                                               Timeline{nullptr},

@@ -26,6 +26,15 @@ class Navigator {
         simulation_(simulation),
         saved_tasks_(task_ids().size()) {}
 
+  // For a sim's own session, which keeps something from one run to the next. Each may be empty.
+
+  /// Called before the run leaves the screen for another view's or another task's.
+  Callback<void()> on_leaving_run;
+  /// Called before return_to_loaded_state() starts its run.
+  Callback<void()> on_reset;
+  /// Whether a link would hold something even though the run is empty.
+  Callback<bool()> has_own_state;
+
   // The two views.
 
   /// Each returns to its view as it was left.
@@ -54,7 +63,7 @@ class Navigator {
   bool is_visiting() const { return story_place_ && tasks_.is_in_task(); }
   /// Answers the prediction, gives a hint, plays the solution or goes on, whichever is next.
   void advance_story(std::optional<std::size_t> answer = std::nullopt);
-  /// Calls one of the actions of TaskPlayer, such as undo(), if a task is on screen.
+  /// Calls one of the actions of TaskPlayer, such as undo(), if a task is on screen. Undo is work.
   void act_in_task(void (TaskPlayer::*action)());
   /// The record and the place in the story, as text (story_record.hpp).
   std::string progress() const;

@@ -35,9 +35,8 @@ std::optional<Error> Navigator::load_task(std::string_view id) {
   page_.stow_panel();
   tasks_.leave(false);
   tasks_.set_index(index);
-  const bool has_program = run_.editor() && !run_.editor()->query(run_.model()).empty();
   const bool has_unmade_moves = !run_.timeline().unmade_until(run_.timeline().end()).empty();
-  if (has_program || has_unmade_moves || !run_.is_empty()) {
+  if (has_unmade_moves || !run_.is_empty() || (has_own_state && has_own_state())) {
     if (!linked_attempt_ || !linked_attempt_->has_followed(index))
       linked_attempt_ = attempt_at(index, 0ms);
     if (linked_attempt_) linked_attempt_->show_in(tasks_);
@@ -47,11 +46,11 @@ std::optional<Error> Navigator::load_task(std::string_view id) {
   return std::nullopt;
 }
 
-// Null if the run's settings aren't the task's. Beside an editor any will do, because each edit and each
-// search gives a step other settings.
+// Null if the run's settings aren't the task's. In a sim that starts each run afresh, any will do.
 std::unique_ptr<LinkedAttempt> Navigator::attempt_at(std::size_t index, Milliseconds shown_at) {
   const Sim& sim = run_.sim();
-  if (!run_.editor() && !can_start(sim, run_.initial(), sim.tasks()[index])) return nullptr;
+  if (!sim.starts_runs_afresh && !can_start(sim, run_.initial(), sim.tasks()[index]))
+    return nullptr;
   auto initial_model = sim.make_model(run_.initial().seed);
   run_.initial().apply_to(*initial_model);
   return std::make_unique<LinkedAttempt>(sim, index, std::move(initial_model), run_.timeline(),
@@ -62,8 +61,7 @@ void Navigator::begin_link(std::string_view task, Milliseconds shown_at) {
   is_playing_link_ = true;
   leave_story(false);
   const std::size_t index = task_index(task);
-  // A program is judged by its last run, rather than move by move.
-  const bool is_judged = index < saved_tasks_.size() && !run_.editor();
+  const bool is_judged = index < saved_tasks_.size() && !run_.sim().starts_runs_afresh;
   linked_attempt_ = is_judged ? attempt_at(index, shown_at) : nullptr;
 }
 
@@ -72,7 +70,7 @@ void Navigator::return_to_loaded_state() {
   const bool was_in_story = !simulation_.is_on_screen();
   // Behind the recap is the Simulation view's run, which resetting the story must not touch.
   if (was_in_story && !tasks_.is_in_task()) set_run_aside();
-  if (run_.editor()) run_.editor()->reset();
+  if (on_reset) on_reset();
   tasks_.leave(false);
   run_.start(run_.settings().authors());
   simulation_.exchange_history({});

@@ -1,5 +1,5 @@
 #pragma once
-// A run as a plain value, which outlives its model, and the runs that can be derived from it.
+// A run as a plain value, which outlives its model, and the settings that the next run takes from it.
 
 #include <string>
 #include <vector>
@@ -16,6 +16,8 @@ struct RunRecipe {
   Milliseconds end = 0ms;
 };
 
+/// Whether this is a setting with Effect::replays_moves. `control` may be null.
+bool is_replaying_setting(const Control* control);
 /// Whether Reset keeps the control's value: it is a setting, or a parameter of an experiment.
 bool survives_reset(const Control& control);
 
@@ -25,15 +27,5 @@ enum class Carry { all_settings, replaying_settings };
 
 /// Writes into `next` the values that the learner has chosen by the end of `run`, whose model is `model`.
 void carry_settings(const RunRecipe& run, const Model& model, Carry which, InitialSettings& next);
-
-/// The moves that a replay couldn't make.
-struct SkippedMoves {
-  int count = 0;
-  std::string first{};  // as the history lists it
-};
-
-/// Makes the moves of `original` in `replay`, a new run with other settings. A move waits
-/// for the sim to come to rest if the learner did.
-SkippedMoves replay_moves(const Sim& sim, const RunRecipe& original, Timeline& replay);
 
 }  // namespace microsims

@@ -3,14 +3,24 @@
 #include <cmath>
 #include <utility>
 
+#include "stage/link/link_format.hpp"
 #include "stage/session/builtin_controls.hpp"
-#include "stage/session/link_format.hpp"
 #include "stage/texts.hpp"
+#include "text/error.hpp"
 
 namespace microsims {
 
-Session::Session(const Sim& sim, std::uint32_t seed)
-    : run_(sim, seed),
+std::unique_ptr<Session> new_session(const Sim& sim, std::uint32_t seed) {
+  return sim.make_session ? sim.make_session(sim, seed) : std::make_unique<Session>(sim, seed);
+}
+
+Session::Session(const Sim& sim, std::uint32_t seed) : Session(sim, seed, sim.make_model) {
+  if (distributed::assertions && sim.make_session)
+    distributed::throw_out_of_range("this sim has its own session, so call new_session()");
+}
+
+Session::Session(const Sim& sim, std::uint32_t seed, ModelFactory make_model)
+    : run_(sim, seed, std::move(make_model)),
       tasks_(sim.tasks ? &sim.tasks() : nullptr, sim.narrator(), run_.timeline(), run_.playback(),
              record_),
       page_(sim) {
@@ -43,43 +53,54 @@ std::optional<Error> Session::set_text(std::string_view id, std::string_view tex
 }
 
 std::optional<Error> Session::execute(Command command) {
-  const bool builtin = run_.is_builtin(command.id);
-  const auto fault = builtin ? fault_of(command.id) : std::nullopt;
-  if (auto error = fault ? validate_fault(model(), *fault, command.value)
-                         : run_.control_set_for(command.id).validate(command.id, command.value)) {
-    return error;
-  }
+  if (!run_.is_move(command.id)) return use_builtin_control(command);
+  if (auto error = validate_move(command)) return error;
+  work().stop();
   run_.count_change();
-  // Faults are the only built-in controls that change the model, and so the only ones that are logged.
-  if (builtin && !fault) {
-    auto error = command.value ? run_.builtin_controls().set(command.id, *command.value)
-                               : run_.builtin_controls().press(command.id);
-    // Messages and Experiments belong to the Simulation view. A script that opens them means this run.
-    if (page_.panel() != Panel::none) navigator_.leave_story(true);
-    return error;
+  make_move(std::move(command));
+  return std::nullopt;
+}
+
+// This also rejects an unknown id.
+std::optional<Error> Session::use_builtin_control(const Command& command) {
+  const Controls& controls = run_.control_set_for(command.id);
+  auto error =
+      command.value ? controls.set(command.id, *command.value) : controls.press(command.id);
+  if (error) return error;
+  run_.count_change();
+  // Messages and Experiments belong to the Simulation view. A script that opens them means this run.
+  if (page_.panel() != Panel::none) navigator_.leave_story(true);
+  return std::nullopt;
+}
+
+// A move that takes the place of something has to be valid in the run without it.
+std::optional<Error> Session::validate_move(const Command& move) const {
+  std::optional<Timeline::Position> start = tasks_.attack_undone_by(move);
+  if (!start && replaces_passing_value(move))
+    start = Timeline::Position{timeline().now(), timeline().position().applied - 1};
+  return start ? validate_command(timeline().copy_until(*start).model(), move)
+               : validate_command(model(), move);
+}
+
+void Session::make_move(Command move) {
+  const bool is_next_value = !tasks_.attack_undone_by(move) && replaces_passing_value(move);
+  tasks_.before_command(move);
+  const bool continues_gesture = simulation_.prepare_for_move();
+  if (is_next_value) {
+    replace_passing_value(std::move(move));
+  } else {
+    log_and_apply(std::move(move), continues_gesture);
   }
-  if (editor() && editor()->intercept(*this, command)) return std::nullopt;
-  tasks_.before_command(command);
-  // The player may have taken back an attack, and with it the state in which the command was valid.
-  if (auto error = tasks_.is_in_task() ? validate_command(model(), command) : std::nullopt)
-    return error;
-  const ControlKind kind = find(command.id)->kind;
-  bool continues_gesture = simulation_.prepare_for_move();
-  Milliseconds dragged_for = 0ms;
-  if (continues_gesture && replaces_passing_value(command)) {
-    const TimedCommand& passing = timeline().commands().back();
-    continues_gesture = passing.continues_gesture;
-    dragged_for = passing.dragged_for + timeline().now() - passing.at;
-    timeline().take_back_last_command();
-    (void)run_.add_to_gesture();  // the jump has interrupted it
-    if (auto error = validate_command(model(), command)) return error;
-  }
-  navigator_.announce_move(command);
-  playback().execute(std::move(command), kind, continues_gesture);
-  timeline().set_dragged_for(dragged_for);
   goals_.note_move(!navigator_.is_playing_link());
   check_goals();
-  return std::nullopt;
+}
+
+void Session::log_and_apply(Command move, bool continues_gesture) {
+  const ControlKind kind = find(move.id)->kind;
+  // The drag's next value will return to here.
+  if (kind == ControlKind::slider && run_.gesture() != 0) timeline().set_bookmark();
+  navigator_.announce_move(move);
+  playback().execute(std::move(move), kind, continues_gesture);
 }
 
 void Session::check_goals() {
@@ -90,16 +111,25 @@ void Session::check_goals() {
 
 // A drag gives a command for every notch of a slider. Each takes the place of the one before, so
 // the drag has the same result as a click on its last value, and its run fits in a link.
-bool Session::replaces_passing_value(const Command& command) const {
+bool Session::replaces_passing_value(const Command& move) const {
+  if (!run_.is_mid_gesture()) return false;
   const auto log = timeline().commands();
-  if (!timeline().at_end() || log.empty() || log.back().command.id != command.id) return false;
-  if (find(command.id)->kind != ControlKind::slider) return false;
+  if (!timeline().at_end() || log.empty() || log.back().command.id != move.id) return false;
+  if (find(move.id)->kind != ControlKind::slider) return false;
   // A task's verdict stands, so the value that earned it has to stay in the run.
-  if (tasks_.is_in_task() && tasks_.has_played_on()) return false;
+  if (tasks_.is_free_play(move)) return false;
   // Outside the figures, people hold a slider at a value to watch what it does to a running system.
   constexpr double longest_passing_seconds = 0.3;
   const double held_seconds = seconds_of(timeline().now() - log.back().at);
   return sim().is_specified || held_seconds < longest_passing_seconds * model().time_scale();
+}
+
+void Session::replace_passing_value(Command move) {
+  const TimedCommand passing = timeline().commands().back();
+  timeline().take_back_last_command();
+  (void)run_.add_to_gesture(run_.gesture());  // the jump has interrupted it
+  log_and_apply(std::move(move), passing.continues_gesture);
+  timeline().set_dragged_for(passing.dragged_for + timeline().now() - passing.at);
 }
 
 std::optional<Error> Session::change_setting(std::string_view id, const Value& value) {
@@ -143,8 +173,8 @@ std::optional<Error> Session::offer_only(std::string_view ids) {
 
 bool Session::tick(double wall_seconds) {
   if (!running()) return false;
-  if (run_.working()) {
-    editor()->work(*this);
+  if (work().is_pending()) {
+    work().step();
     run_.count_change();
     return true;
   }
@@ -156,16 +186,14 @@ bool Session::tick(double wall_seconds) {
   }
   check_goals();
   if (was_performing) return true;
-  // If the run has just finished and the user's program failed in it, rewind to the failure.
-  if (editor() && was_at_end && !timeline().can_advance()) {
-    if (const auto at = editor()->program_failure_time(model()))
-      timeline().go_to(timeline().position_at(*at));
-  }
+  const bool has_just_ended = was_at_end && !timeline().can_advance();
+  if (const auto at = has_just_ended ? model().time_to_study() : std::nullopt)
+    timeline().go_to(timeline().position_at(*at));
   return true;
 }
 
 bool Session::running() const {
-  if (run_.working()) return true;
+  if (work().is_pending()) return true;
   if (tasks_.is_performing()) return !playback().paused();
   return playback().running() && !tasks_.holds_clock();
 }
@@ -175,13 +203,14 @@ std::optional<Error> Session::advance(double seconds) {
     return Error{Error::Kind::range, "advance takes seconds from 0 to 86400",
                  phrase({", not ", shortened(number_text(seconds, 6))})};
   }
-  while (run_.working()) editor()->work(*this);
+  if (work().is_open_ended()) work().finish();
   skip(seconds * 1000);
   run_.count_change();
   return std::nullopt;
 }
 
 void Session::skip(double milliseconds) {
+  if (timeline().can_advance() || tasks_.is_performing()) work().stop();
   if (tasks_.is_performing()) {
     milliseconds = in_milliseconds(tasks_.skip(milliseconds_of(milliseconds / 1000)));
   }
@@ -210,7 +239,7 @@ std::optional<Error> Session::seek(double seconds) {
                          format_link_time(last), ", as far as the run was played"}),
                  phrase({", not ", shortened(number_text(seconds, 3))})};
   }
-  timeline().go_to(timeline().position_at(Milliseconds{static_cast<std::int64_t>(milliseconds)}));
+  run_.jump_to(timeline().position_at(Milliseconds{static_cast<std::int64_t>(milliseconds)}));
   return std::nullopt;
 }
 
@@ -223,16 +252,8 @@ void Session::clear_run() {
   playback().clear_stops();
 }
 
-void Session::start_editor_run(std::uint32_t seed, std::string_view overrides, bool permanent) {
-  InitialSettings settings{seed};
-  for (const Control& control : model().controls().all()) {
-    if (control.kind != ControlKind::button)
-      settings.values.emplace_back(control.id, text_of(control.value()));
-  }
-  settings.add(overrides);
-  run_.start(settings);
-  if (permanent && !tasks_.is_in_task())
-    run_.use_page_settings({sim(), std::move(settings), run_.settings().story_seed()});
+void Session::restart_with(InitialSettings settings) {
+  run_.start(std::move(settings));
   if (!tasks_.is_in_task()) return tasks_.leave(false);
   tasks_.follow_restart();
   check_goals();

@@ -2,7 +2,7 @@
 // One user's interaction with one sim. A session owns the parts below, and routes each command and
 // the passing of time to the right one.
 //
-//   ActiveRun       the run on screen: its settings, Timeline, Playback and controls
+//   ActiveRun       the run on screen: its settings, Timeline, Playback, controls and Work
 //   TaskPlayer      the task on screen and its goal
 //   StoryRecord     finished steps, first answers and solved puzzles
 //   PageState       open panels and offered controls
@@ -21,9 +21,11 @@
 //   session.press("reset");           // back to the state after loading
 //
 // SessionBuilder opens a URL in a session, link.hpp writes one, and stage/narration describes a
-// session to the user.
+// session to the user. A sim that keeps something from one run to the next derives its own session from
+// this one (Sim::make_session), so code for any sim calls new_session().
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -38,6 +40,8 @@
 
 namespace microsims {
 
+struct LinkedRun;
+
 class Session {
  public:
   /// Starts at the story's first step, with the sim's defaults.
@@ -45,6 +49,7 @@ class Session {
   // Not copyable, because its members and the built-in controls hold references to it.
   Session(const Session&) = delete;
   Session& operator=(const Session&) = delete;
+  virtual ~Session() = default;
 
   // The parts.
 
@@ -70,7 +75,8 @@ class Session {
   const Timeline& timeline() const { return run_.timeline(); }
   Playback& playback() { return run_.playback(); }
   const Playback& playback() const { return run_.playback(); }
-  EditorState* editor() const { return run_.editor(); }
+  Work& work() { return run_.work(); }
+  const Work& work() const { return run_.work(); }
   /// The model's controls and the built-in ones (builtin_controls.hpp). A jump or a reset invalidates
   /// the pointers.
   const std::vector<const Control*>& controls() const { return run_.controls(); }
@@ -93,20 +99,20 @@ class Session {
 
   // Time.
 
-  /// Lets wall-clock time pass, or does a slice of the editor's work. If the session isn't
+  /// Lets wall-clock time pass, or takes a step of the pending work. If the session isn't
   /// running(), does nothing and returns false.
   bool tick(double wall_seconds);
   /// Whether tick() would change anything.
   bool running() const;
-  /// Finishes the editor's work, then advances at once by up to a day of simulated time. Stops early
-  /// if the model goes idle.
+  /// Advances at once by up to a day of simulated time, and stops early if the model goes idle.
+  /// Open-ended work goes on as time passes, so it is finished first.
   std::optional<Error> advance(double seconds);
   /// Cuts short the animation that a control of the model is waiting for, so that a press isn't lost.
   /// Returns whether the control can now be used.
   bool skip_until_enabled(std::string_view id);
   /// Pauses, and advances by Sim::step.
   void step();
-  /// Jumps to a time within the run, after any commands given at that time.
+  /// Jumps to a time within the run, after any commands given at that time. This is work.
   std::optional<Error> seek(double seconds);
 
   // Starting again.
@@ -117,16 +123,40 @@ class Session {
   /// Returns to the author's settings, or in the story to the task with which the page loaded. Open panels
   /// stay open. The view stays too, and the other view keeps its work.
   void reset() { navigator_.return_to_loaded_state(); }
-  /// For an editor: starts a new run from this seed, the current settings and `overrides` ("cut=true&lose=true").
-  /// Unless it is `permanent`, reset() undoes it. A task stays on screen, and reset() undoes it there
-  /// in any case.
-  void start_editor_run(std::uint32_t seed, std::string_view overrides, bool permanent);
+
+  // Links. A sim's own session can keep something of its own in one parameter.
+
+  /// The parameter's name, or empty if there is none.
+  virtual std::string_view own_parameter() const { return {}; }
+  /// Takes its value from a URL. It `is_trusted` if the reader wrote it.
+  virtual std::optional<Error> read_own_parameter(std::string_view /*text*/, bool /*is_trusted*/) {
+    return std::nullopt;
+  }
+  /// The parameter for a link that starts from this model, as in "&name=value". Empty at its default.
+  virtual std::string own_query(const Model&) const { return {}; }
+  /// Returns true if the session will play a URL's run itself, later.
+  virtual bool postpones(const LinkedRun&) { return false; }
+  /// Whether the run's log has this control's commands, so that a link can hold them.
+  virtual bool is_logged(std::string_view id) const { return run_.is_move(id); }
+
+ protected:
+  Session(const Sim& sim, std::uint32_t seed, ModelFactory make_model);
+
+  /// Logs a valid move, and applies it to the model.
+  virtual void make_move(Command move);
+  /// Puts an empty run on screen. A task stays there, and goes on in the new run.
+  void restart_with(InitialSettings settings);
+  /// Like advance(), without its checks.
+  void skip(double milliseconds);
 
  private:
   std::optional<Error> execute(Command command);
-  bool replaces_passing_value(const Command& command) const;
+  std::optional<Error> use_builtin_control(const Command& command);
+  std::optional<Error> validate_move(const Command& move) const;
+  bool replaces_passing_value(const Command& move) const;
+  void replace_passing_value(Command move);
+  void log_and_apply(Command move, bool continues_gesture);
   void check_goals();
-  void skip(double milliseconds);
 
   ActiveRun run_;
   StoryRecord record_;
@@ -136,5 +166,8 @@ class Session {
   Navigator navigator_{run_, tasks_, record_, page_, simulation_};
   FigureGoals goals_{run_, tasks_, record_, navigator_};
 };
+
+/// A session of the kind that this sim needs.
+std::unique_ptr<Session> new_session(const Sim& sim, std::uint32_t seed);
 
 }  // namespace microsims

@@ -1,13 +1,11 @@
 #include "stage/session/session_builder.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "stage/migrations/migrate.hpp"
 #include "stage/session/builtin_controls.hpp"
-#include "stage/text/figures.hpp"
+#include "stage/session/link_player.hpp"
 #include "stage/text/sentences.hpp"
-#include "stage/texts.hpp"
 
 namespace microsims {
 namespace {
@@ -23,8 +21,7 @@ bool asks_for_story(const Query& query) {
 
 OpenedUrl SessionBuilder::open(std::string_view stored_query, UrlOptions options) {
   begin(stored_query, std::move(options));
-  while (play_slice()) {
-  }
+  session_->work().finish();
   return finish();
 }
 
@@ -34,14 +31,14 @@ void SessionBuilder::begin(std::string_view stored_query, UrlOptions options) {
   const Query query{opened_.query};
   apply_settings(query);
   if (options_.is_page) choose_controls(query);
-  apply_program(query);
+  apply_own_parameter(query);
   const std::string commands = with_plain_separators(query.raw("do").value_or(""));
   const auto at = read_time(query);
   if (!commands.empty() || at) begin_run(commands, at, query.text("task").value_or(""));
 }
 
 OpenedUrl SessionBuilder::finish() {
-  end_run();
+  session_->work().stop();
   const Query query{opened_.query};
   if (options_.is_page) {
     open_story_of_page(query);
@@ -80,13 +77,16 @@ void SessionBuilder::apply_settings(const Query& query) {
   }
 }
 
-void SessionBuilder::apply_program(const Query& query) {
-  if (!session_->editor()) return;
-  opened_.settings.emplace_back("program");
-  if (const auto text = query.text("program")) {
-    warn_if_rejected("program",
-                     session_->editor()->set_program(*session_, *text, !options_.trusts_program));
-  }
+void SessionBuilder::apply_own_parameter(const Query& query) {
+  const std::string_view name = session_->own_parameter();
+  if (name.empty()) return;
+  opened_.settings.emplace_back(name);
+  if (const auto text = query.text(name))
+    warn_if_rejected(name, session_->read_own_parameter(*text, options_.is_trusted));
+}
+
+bool SessionBuilder::has_own_parameter(const Query& query) const {
+  return !session_->own_parameter().empty() && query.has(session_->own_parameter());
 }
 
 void SessionBuilder::open_story(const Query& query) {
@@ -102,13 +102,14 @@ void SessionBuilder::open_story(const Query& query) {
 bool SessionBuilder::is_link_to_settings(const Query& query) const {
   const tasks::Story* story = session_->tasks().story();
   if (!story || query.text("task") != (*story)[0].texts.id) return false;
-  if (!query.is_generated() || query.has("program") || !session_->run().is_empty()) return false;
+  if (!query.is_generated() || has_own_parameter(query) || !session_->run().is_empty())
+    return false;
   return !can_start(session_->sim(), session_->run().initial(), (*story)[0]);
 }
 
 bool SessionBuilder::opens_first_step(const Query& query) const {
   const bool has_something_to_show =
-      query.has_run() || query.has("program") || session_->page().panel() != Panel::none;
+      query.has_run() || has_own_parameter(query) || session_->page().panel() != Panel::none;
   if (has_something_to_show || query.flag("story") == false) return false;
   return asks_for_story(query) || (!session_->sim().is_specified && !has_own_settings(query));
 }
@@ -180,9 +181,7 @@ void SessionBuilder::warn(std::vector<std::string> sentences) {
 std::vector<std::string> SessionBuilder::play(std::string_view commands,
                                               std::optional<std::string_view> at) {
   begin_run(commands, at, "");
-  while (play_slice()) {
-  }
-  end_run();
+  session_->work().finish();
   std::vector<std::string> warnings;
   for (const UrlWarning& warning : opened_.warnings) warnings.push_back(warning.reason);
   return warnings;
@@ -191,83 +190,13 @@ std::vector<std::string> SessionBuilder::play(std::string_view commands,
 void SessionBuilder::begin_run(std::string_view commands, std::optional<std::string_view> at,
                                std::string_view task) {
   std::vector<std::string> warnings;
-  entries_ = read_commands(commands, warnings);
+  LinkedRun run{.moves = read_commands(commands, warnings),
+                .at = std::optional<std::string>{at},
+                .task = std::string{task},
+                .is_generated = Query{opened_.query}.is_generated()};
   warn(std::move(warnings));
-  if (session_->editor() && session_->editor()->defer_link(commands, at)) return;
-
-  is_playing_ = true;
-  at_ = at;
-  const auto shown_at = parse_link_time(at.value_or(""));
-  end_ = std::max(shown_at.value_or(0ms), entries_.empty() ? 0ms : entries_.back().at);
-  session_->navigator().begin_link(task, shown_at.value_or(Milliseconds::max()));
-  Timeline& timeline = session_->timeline();
-  timeline.wait_until(timeline.now());  // if rewound, fork the run even if the link has no commands
-}
-
-bool SessionBuilder::play_slice() {
-  if (!is_playing_) return false;
-  if (next_entry_ > 0 && session_->run().working()) {  // the last move is waiting for its run
-    session_->editor()->work(*session_);
-    return true;
-  }
-  Timeline& timeline = session_->timeline();
-  const bool has_entry = next_entry_ < entries_.size();
-  const Milliseconds due = has_entry ? entries_[next_entry_].at : end_;
-  if (timeline.now() < due) {
-    timeline.wait_until(timeline.model().moving() ? std::min(due, timeline.now() + 1s) : due);
-    return true;
-  }
-  if (has_entry) make_move(entries_[next_entry_++]);
-  return has_entry;
-}
-
-double SessionBuilder::progress() const {
-  return in_milliseconds(session_->timeline().now()) / in_milliseconds(end_ + 1ms);
-}
-
-void SessionBuilder::end_run() {
-  if (!std::exchange(is_playing_, false)) return;
-  Timeline& timeline = session_->timeline();
-  if (const auto shown_at = parse_link_time(at_.value_or(""))) {
-    if (*shown_at < timeline.now()) timeline.go_to(timeline.position_at(*shown_at));
-    session_->playback().review();
-  } else if (at_) {
-    warn({fill_verbatim(stage_texts::instant_left_out, {{"given", shortened(*at_)}})});
-  }
-  session_->navigator().end_link();
-}
-
-void SessionBuilder::make_move(const LinkEntry& entry) {
-  const auto error = play_entry(entry);
-  if (!error) return;
-  Timeline& timeline = session_->timeline();
-  timeline.keep_unmade({timeline.now(), timeline.position().applied, {entry.id, entry.value}});
-  warn({fill_verbatim(stage_texts::entry_not_made,
-                      {{"entry", entry.source_text}, {"why", as_sentence(error->reason)}})});
-}
-
-// Rejects controls that are never part of a run, such as Pause and the editor's buttons.
-std::optional<Error> SessionBuilder::play_entry(const LinkEntry& entry) {
-  Session& session = *session_;
-  const bool is_fault = fault_of(entry.id).has_value();
-  if ((session.run().is_builtin(entry.id) && !is_fault) ||
-      (session.editor() && session.editor()->owns(entry.id))) {
-    return Error{Error::Kind::range, fill(stage_texts::no_part_of_run, {{"id", entry.id}})};
-  }
-  // An author's typo gets the list of controls instead.
-  if (!session.find(entry.id) && Query{opened_.query}.is_generated())
-    return Error{Error::Kind::range, stage_texts::move_gone};
-  if (!entry.value) return session.press(entry.id);
-  return is_fault ? play_fault(entry) : session.set_text(entry.id, *entry.value);
-}
-
-// The value is a message's lasting_name(), or its id in this run, such as "m17".
-std::optional<Error> SessionBuilder::play_fault(const LinkEntry& entry) {
-  const std::string& name = *entry.value;
-  if (name.find('.') == name.npos) return session_->set(entry.id, name);
-  const Message* message = find_by_lasting_name(session_->model(), name);
-  if (!message) return Error{Error::Kind::range, stage_texts::message_not_in_flight};
-  return session_->set(entry.id, phrase({"m", message->number}));
+  if (session_->postpones(run)) return;
+  session_->work().start(std::make_unique<LinkPlayer>(*session_, std::move(run), opened_.warnings));
 }
 
 }  // namespace microsims

@@ -3,8 +3,8 @@
 // generator and the native programs all open their URLs here.
 //
 //   const std::string_view query = "n=5&do=simulate-write@0&at=2";
-//   Session session{*find_sim("quorum-calculator"), SessionBuilder::seed_of(query)};
-//   const OpenedUrl opened = SessionBuilder{session}.open(query);
+//   const auto session = new_session(*find_sim("quorum-calculator"), SessionBuilder::seed_of(query));
+//   const OpenedUrl opened = SessionBuilder{*session}.open(query);
 
 #include <cstdint>
 #include <optional>
@@ -12,7 +12,6 @@
 #include <string_view>
 #include <vector>
 
-#include "stage/session/link_format.hpp"
 #include "stage/session/session.hpp"
 #include "stage/session/url_settings.hpp"
 
@@ -23,8 +22,8 @@ struct UrlOptions {
   /// `figure`, `play`, `paused` and `progress`. Whoever judges a link must leave this off, because
   /// `progress` can claim a solution that the link's moves don't reach.
   bool is_page = false;
-  /// The reader wrote the URL's program, so it may run without their review.
-  bool trusts_program = false;
+  /// See Session::read_own_parameter().
+  bool is_trusted = false;
   /// The defaults of the author's whole book, as a query. The URL's own settings win.
   std::string book{};
 };
@@ -33,7 +32,7 @@ struct OpenedUrl {
   std::string query;  ///< as this release would write it
   /// One for each invalid part, and one if the result may differ from the one that was stored.
   std::vector<UrlWarning> warnings;
-  /// The parameters that set this sim's controls or its program, in the order in which they apply.
+  /// The parameters that set this sim's controls, and its own parameter, in the order in which they apply.
   std::vector<std::string> settings;
 };
 
@@ -46,27 +45,21 @@ class SessionBuilder {
   /// Call this once, on a new session.
   OpenedUrl open(std::string_view stored_query, UrlOptions options = {});
 
-  // The same in pieces, so that a long run doesn't freeze the page. Leave the session alone in between.
+  // The same in two parts. In between, the URL's run is the session's work, which may have been left waiting.
 
   void begin(std::string_view stored_query, UrlOptions options);
-  /// Makes one move, or plays up to a second of the run. Returns false if there was nothing left.
-  bool play_slice();
-  /// The share of the run's time that has been played, from 0 to just below 1.
-  double progress() const;
-  /// If slices are left, the run ends where it has got to.
+  /// If some of that work is left, the run ends where it has got to.
   OpenedUrl finish();
 
-  /// Applies a link's `do` parameter (the commands) and `at` parameter (the time to show). Without
-  /// `at`, the run ends at the last command. The commands earn no credit in the story, and open in
-  /// the Simulation view. Returns a warning for each entry that is malformed or can't be made. The run
-  /// keeps the second kind.
+  /// Plays only a link's `do` and `at` parameters (link_player.hpp), and returns the warnings.
   std::vector<std::string> play(std::string_view commands, std::optional<std::string_view> at);
 
  private:
   void migrate_query(std::string_view stored_query);
   void choose_controls(const Query& query);
   void apply_settings(const Query& query);
-  void apply_program(const Query& query);
+  void apply_own_parameter(const Query& query);
+  bool has_own_parameter(const Query& query) const;
   bool is_link_to_settings(const Query& query) const;
   bool opens_first_step(const Query& query) const;
   bool has_own_settings(const Query& query) const;
@@ -79,20 +72,10 @@ class SessionBuilder {
 
   void begin_run(std::string_view commands, std::optional<std::string_view> at,
                  std::string_view task);
-  void end_run();
-  void make_move(const LinkEntry& entry);
-  std::optional<Error> play_entry(const LinkEntry& entry);
-  std::optional<Error> play_fault(const LinkEntry& entry);
 
   Session* session_;
   UrlOptions options_;
   OpenedUrl opened_;
-
-  bool is_playing_ = false;
-  std::vector<LinkEntry> entries_;
-  std::size_t next_entry_ = 0;
-  std::optional<std::string> at_;
-  Milliseconds end_ = 0ms;  // of the link's run
 };
 
 }  // namespace microsims

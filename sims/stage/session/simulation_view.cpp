@@ -1,6 +1,6 @@
 #include "stage/session/simulation_view.hpp"
 
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/text/sentences.hpp"
 #include "stage/texts.hpp"
 
@@ -35,14 +35,76 @@ std::string adjustment_notice(std::string_view id, const Model& before, const Mo
 
 }  // namespace
 
+// Plays the run again on the side, so that nothing changes unless it gets to the end.
+class SimulationView::Replay : public Job {
+ public:
+  // `chosen` is a model that has the learner's settings.
+  Replay(SimulationView& view, const Model& chosen, std::string adjustment)
+      : view_(view),
+        run_(view.run_),
+        gesture_(run_.gesture()),
+        original_(view.played_run()),
+        settings_(run_.initial()),
+        adjustment_(std::move(adjustment)) {
+    carry_settings(original_, chosen, Carry::replaying_settings, settings_);
+    if (view.replaced_.empty()) return;
+    const Replacement& latest = view.replaced_.back();
+    const Timeline::Position position = run_.timeline().position();
+    const bool follows_replay = latest.original && position.at >= latest.after.at &&
+                                position.applied == latest.after.applied;
+    if (!follows_replay) return;
+    original_ = *latest.original;
+    played_on_ = latest.played_on + position.at - latest.after.at;
+  }
+
+  bool step() override {
+    // Setting up a large model takes about as long as a move, so each has a step of its own.
+    if (!first_model_) {
+      settings_ = view_.authors_if_alike(std::move(settings_));
+      first_model_ = run_.new_model(original_.settings);
+      return true;
+    }
+    if (!replayer_) {
+      replayer_.emplace(original_, first_model_->copy(), run_.new_model(settings_), played_on_);
+      return true;
+    }
+    if (replayer_->step()) return true;
+    show(*replayer_);
+    return false;
+  }
+
+  double progress() const override { return replayer_ ? replayer_->progress() : 0; }
+
+ private:
+  void show(Replayer& replayer) {
+    Replacement replacement = view_.begin_replacement(gesture_);
+    replacement.original = original_;
+    replacement.played_on = played_on_;
+    view_.start_instead(settings_, std::move(replayer.replay()), std::move(replacement));
+    const bool had_moves =
+        replayer.skipped().count > 0 || has_actions(run_.model(), run_.timeline().past());
+    view_.show_notice(joined(had_moves ? replay_notice(replayer.skipped()) : "", adjustment_));
+    view_.is_notice_of_replay_ = true;
+  }
+
+  SimulationView& view_;
+  ActiveRun& run_;
+  ActiveRun::Gesture gesture_;
+  RunRecipe original_;
+  Milliseconds played_on_ = 0ms;
+  InitialSettings settings_;
+  std::string adjustment_;
+  std::unique_ptr<Model> first_model_;  // of the original
+  std::optional<Replayer> replayer_;
+};
+
 bool SimulationView::is_on_screen() const {
   return !tasks_.story() || tasks_.screen() == TaskPlayer::Screen::free;
 }
 
-// A page with `only` may have no Settings, and so no other way back to the author's. Beside an
-// editor, each run starts afresh anyway.
+// A page with `only` may have no Settings, and so no other way back to the author's.
 bool SimulationView::keeps_settings_on_reset() const {
-  return !run_.editor() && is_on_screen() && page_.offers_everything();
+  return !run_.sim().starts_runs_afresh && is_on_screen() && page_.offers_everything();
 }
 
 // The button adds to the run, so Share would never come back once a run has outgrown a link. Half
@@ -71,36 +133,34 @@ bool SimulationView::has_played() const {
 }
 
 void SimulationView::start_over() {
-  start_instead(settings_to_keep(played_run(), run_.model()), begin_replacement());
+  start_over_with(settings_to_keep(played_run(), run_.model()));
 }
 
 std::optional<Error> SimulationView::replace_run(std::string_view setting, const Value& value,
                                                  Effect effect) {
   const auto changed = run_.model().copy();
   if (auto error = changed->controls().set(setting, value)) return error;
-  const std::string adjustment = adjustment_notice(setting, run_.model(), *changed);
-  const bool replays = effect == Effect::replays_moves && !run_.timeline().truncated();
-  std::string news;
-  if (replays) {
-    news = replay_with(*changed);
-  } else {
-    // A slider's second value finds the run empty already, but must not erase the first one's notice.
-    const std::string_view started_over = stage_texts::setting_started_over.view();
-    if (has_played() || notice().starts_with(started_over)) news = started_over;
-    RunRecipe played = played_run();
-    played.moves.push_back({played.end, {std::string{setting}, value}});
-    start_instead(settings_to_keep(played, *changed), begin_replacement());
+  std::string adjustment = adjustment_notice(setting, run_.model(), *changed);
+  if (effect == Effect::replays_moves && !run_.timeline().truncated()) {
+    run_.work().start(std::make_unique<Replay>(*this, *changed, std::move(adjustment)));
+    return std::nullopt;
   }
-  show_notice(joined(news, adjustment));
-  is_notice_of_replay_ = replays;
+  // A slider's second value finds the run empty already, but must not erase the first one's notice.
+  const std::string_view started_over = stage_texts::setting_started_over.view();
+  const bool is_news = has_played() || notice().starts_with(started_over);
+  RunRecipe played = played_run();
+  played.moves.push_back({played.end, {std::string{setting}, value}});
+  start_over_with(settings_to_keep(played, *changed));
+  show_notice(joined(is_news ? started_over : "", adjustment));
   return std::nullopt;
 }
 
 bool SimulationView::prepare_for_move() {
   notice_.clear();
-  if (run_.timeline().at_end() || !keeps_settings_on_reset()) return run_.add_to_gesture();
+  if (run_.timeline().at_end() || !keeps_settings_on_reset())
+    return run_.add_to_gesture(run_.gesture());
   // The move cuts off the rest of the run, which its Undo must bring back.
-  Replacement replacement = begin_replacement();
+  Replacement replacement = begin_replacement(run_.gesture());
   const bool continues_gesture = !run_.timeline().truncated() || replacement.continues_gesture;
   finish_replacement(std::move(replacement));
   return continues_gesture;
@@ -112,22 +172,35 @@ bool SimulationView::can_undo() const {
 
 void SimulationView::undo() {
   if (!can_undo()) return;
+  if (const auto start = start_of_last_gesture()) {
+    run_.prepare_jump(*start, [this] { take_back_gesture(); });
+  } else {
+    take_back_gesture();
+  }
+}
+
+// Empty if the learner has made no move since the run replaced another.
+std::optional<Timeline::Position> SimulationView::start_of_last_gesture() const {
+  const std::size_t inherited = replaced_.empty() ? 0 : replaced_.back().after.applied;
+  const std::size_t moves = run_.timeline().commands().size();
+  if (moves <= inherited) return std::nullopt;
+  return run_.timeline().before_last_move(inherited, moves);
+}
+
+void SimulationView::take_back_gesture() {
   tasks_.leave(false);
   for (bool is_mid_gesture = true; is_mid_gesture && can_undo();) {
-    const std::size_t inherited = replaced_.empty() ? 0 : replaced_.back().after.applied;
-    const bool has_own_moves = run_.timeline().commands().size() > inherited;
-    is_mid_gesture = has_own_moves ? take_back_moves(inherited) : take_back_replacement();
+    const auto start = start_of_last_gesture();
+    is_mid_gesture = start ? take_back_moves(*start) : take_back_replacement();
   }
   run_.playback().after_undo();
   show_notice(stage_texts::undone.view());
 }
 
 // These two return whether the gesture began before what they took back.
-bool SimulationView::take_back_moves(std::size_t kept) {
+bool SimulationView::take_back_moves(Timeline::Position start) {
   Timeline& timeline = run_.timeline();
-  const Timeline::Position start = timeline.before_last_move(kept, timeline.commands().size());
   const bool continues_gesture = timeline.commands()[start.applied].continues_gesture;
-  // Rewinding starts from a checkpoint, so it is quick even in a long run.
   timeline.go_to(start);
   timeline.wait_until(timeline.now());
   return continues_gesture;
@@ -156,8 +229,8 @@ RunRecipe SimulationView::played_run() const {
   return {run_.initial(), {moves.begin(), moves.end()}, run_.timeline().now()};
 }
 
-Replacement SimulationView::begin_replacement() {
-  return {run_.initial(), run_.timeline().copy(), run_.add_to_gesture()};
+Replacement SimulationView::begin_replacement(ActiveRun::Gesture gesture) {
+  return {run_.initial(), run_.timeline().copy(), run_.add_to_gesture(gesture)};
 }
 
 void SimulationView::finish_replacement(Replacement replacement) {
@@ -186,39 +259,24 @@ InitialSettings SimulationView::settings_to_keep(const RunRecipe& played,
   return next;
 }
 
-// Returns the notice, which is empty if there was nothing to replay.
-std::string SimulationView::replay_with(const Model& chosen) {
-  const Timeline::Position position = run_.timeline().position();
-  const RunRecipe played = played_run();
-  const Replacement* latest = replaced_.empty() ? nullptr : &replaced_.back();
-  const bool follows_replay = latest && latest->original && position.at >= latest->after.at &&
-                              position.applied == latest->after.applied;
-  Replacement replacement = begin_replacement();
-  replacement.original = follows_replay ? *latest->original : played;
-  if (follows_replay) replacement.played_on = latest->played_on + position.at - latest->after.at;
-
-  InitialSettings next = run_.initial();
-  carry_settings(played, chosen, Carry::replaying_settings, next);
-  const SkippedMoves skipped = start_instead(std::move(next), std::move(replacement));
-  if (skipped.count == 0 && !has_actions(run_.model(), run_.timeline().past())) return {};
-  return replay_notice(skipped);
+// Once every value is back at the author's, Restore Defaults has nothing to restore.
+InitialSettings SimulationView::authors_if_alike(InitialSettings settings) const {
+  const InitialSettings& authors = run_.settings().authors();
+  if (are_alike(run_.sim(), settings, authors)) return authors;
+  return settings;
 }
 
-SkippedMoves SimulationView::start_instead(InitialSettings next, Replacement replacement) {
-  // Once every value is back at the author's, Restore Defaults has nothing to restore.
-  if (are_alike(run_.sim(), next, run_.settings().authors())) next = run_.settings().authors();
+void SimulationView::start_over_with(InitialSettings next) {
+  next = authors_if_alike(std::move(next));
+  Timeline empty{run_.new_model(next)};
+  start_instead(std::move(next), std::move(empty), begin_replacement(run_.gesture()));
+}
+
+void SimulationView::start_instead(InitialSettings next, Timeline run, Replacement replacement) {
   tasks_.leave(false);
-  run_.start(std::move(next));
-  SkippedMoves skipped;
-  if (replacement.original) {
-    skipped = replay_moves(run_.sim(), *replacement.original, run_.timeline());
-    run_.playback().after_restart();
-    run_.after_jump();
-    run_.timeline().advance(replacement.played_on);
-  }
+  run_.start(std::move(next), std::move(run));
   run_.playback().clear_stops();
   finish_replacement(std::move(replacement));
-  return skipped;
 }
 
 }  // namespace microsims

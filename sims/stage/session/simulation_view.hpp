@@ -11,6 +11,7 @@
 
 #include "stage/session/active_run.hpp"
 #include "stage/session/page_state.hpp"
+#include "stage/session/replayer.hpp"
 #include "stage/story/task_player.hpp"
 
 namespace microsims {
@@ -52,12 +53,12 @@ class SimulationView {
 
   /// Starts a new run with the learner's settings.
   void start_over();
-  /// Changes a setting whose effect is `replays_moves` or `starts_over`.
+  /// Changes a setting whose effect is `replays_moves` or `starts_over`. A replay is done as work.
   std::optional<Error> replace_run(std::string_view setting, const Value& value, Effect effect);
   /// Call this before each move. Returns whether Undo takes it back together with what came before.
   bool prepare_for_move();
 
-  /// Takes back the last gesture. A task has TaskPlayer::undo() instead.
+  /// Takes back the last gesture, as work. A task has TaskPlayer::undo() instead.
   void undo();
   bool can_undo() const;
   /// The runs that Undo can bring back belong to the run on screen, and leave the screen with it.
@@ -74,14 +75,19 @@ class SimulationView {
   void show_notice(std::string_view notice);
 
  private:
+  class Replay;
+
   RunRecipe played_run() const;
-  Replacement begin_replacement();
+  Replacement begin_replacement(ActiveRun::Gesture gesture);
   void finish_replacement(Replacement replacement);
   // `chosen` is a model that has the learner's settings.
   InitialSettings settings_to_keep(const RunRecipe& played, const Model& chosen) const;
-  std::string replay_with(const Model& chosen);
-  SkippedMoves start_instead(InitialSettings next, Replacement replacement);
-  bool take_back_moves(std::size_t kept);
+  InitialSettings authors_if_alike(InitialSettings settings) const;
+  void start_over_with(InitialSettings next);
+  void start_instead(InitialSettings next, Timeline run, Replacement replacement);
+  std::optional<Timeline::Position> start_of_last_gesture() const;
+  void take_back_gesture();
+  bool take_back_moves(Timeline::Position start);
   bool take_back_replacement();
 
   ActiveRun& run_;

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "stage/link/query.hpp"
 #include "stage/session/active_run.hpp"
-#include "stage/session/query.hpp"
 
 namespace microsims {
 

@@ -1,5 +1,5 @@
 #pragma once
-// Serializes what the page shows of a story. StoryState in web/module/engine.ts is the format.
+// Serializes what the page shows of a story. StoryState in web/module/bindings/tasks.ts is the format.
 
 #include "stage/story/task_player.hpp"
 #include "stage/text/json.hpp"

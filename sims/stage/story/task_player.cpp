@@ -161,6 +161,16 @@ bool TaskPlayer::resume() {
   return !is_free_;
 }
 
+bool TaskPlayer::is_free_play(const Command& move) const {
+  if (!is_in_task()) return false;
+  return has_played_on() || (is_decided() && !is_listed(move.id, story_->unrelated_controls));
+}
+
+std::optional<Timeline::Position> TaskPlayer::attack_undone_by(const Command& move) const {
+  if (!is_in_task() || is_listed(move.id, story_->unrelated_controls)) return std::nullopt;
+  return task().uses(move.id) ? state_.attack_start : std::nullopt;
+}
+
 void TaskPlayer::before_command(const Command& command) {
   left_at_.reset();
   if (story() && screen() == Screen::finished) leave(false);
@@ -168,8 +178,7 @@ void TaskPlayer::before_command(const Command& command) {
   if (!is_in_task() || is_listed(command.id, story_->unrelated_controls)) return;
   state_.script.reset();
   if (is_decided() && !has_played_on()) state_.first_free_move = timeline_.position().applied;
-  // A new design starts from the cluster as it was before the attack.
-  if (state_.attack_start && task().uses(command.id)) rewind(*state_.attack_start);
+  if (const auto start = attack_undone_by(command)) rewind(*start);
 }
 
 tasks::Attempt TaskPlayer::attempt() const {
@@ -261,15 +270,18 @@ void TaskPlayer::prepare_to_fork() {
   if (state_.lost_at && is_before(timeline_.position(), *state_.lost_at)) state_.lost_at.reset();
 }
 
+Timeline::Position TaskPlayer::position_after_undo() const {
+  if (is_only_watched()) return state_.start;
+  if (state_.attack_start) return *state_.attack_start;
+  return timeline_.before_last_move(state_.start.applied);
+}
+
 void TaskPlayer::undo() {
   if (!can_undo()) return;
-  if (is_only_watched()) {
-    rewind(state_.start);
-    return open(index_, state_.start);
-  }
-  if (state_.attack_start) return rewind(*state_.attack_start);
-  rewind(timeline_.before_last_move(state_.start.applied));
-  if (has_moves()) return;
+  const bool undoes_attack = state_.attack_start.has_value();
+  rewind(position_after_undo());
+  if (is_only_watched()) return open(index_, state_.start);
+  if (undoes_attack || has_moves()) return;
   state_.is_own = true;
   state_.is_shown = false;
 }

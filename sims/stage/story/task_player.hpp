@@ -103,7 +103,7 @@ class TaskPlayer {
   void join(std::size_t index, const Timeline& start);
   /// Puts an earlier attempt back on screen, once the timeline has its run again.
   void restore(std::size_t index, State state);
-  /// Carries the attempt over to a new, empty run, such as the one that an edit of a program starts.
+  /// Carries the attempt over to a new, empty run. See Sim::starts_runs_afresh.
   void follow_restart();
   const State& state() const { return state_; }
   /// Shows the recap.
@@ -115,6 +115,11 @@ class TaskPlayer {
   /// Sets the task that the Story view returns to.
   void set_index(std::size_t index) { index_ = index; }
 
+  /// Whether this move would come after the verdict, and so earn nothing.
+  bool is_free_play(const Command& move) const;
+  /// A new design starts from the cluster as it was before the attack. If this move would take back an
+  /// attack, returns where that began.
+  std::optional<Timeline::Position> attack_undone_by(const Command& move) const;
   void before_command(const Command& command);
   /// Checks the goal. Call this after each command and jump, and after time has passed.
   void check();
@@ -141,6 +146,8 @@ class TaskPlayer {
   bool has_moves() const { return timeline_.position().applied > state_.start.applied; }
 
   bool can_undo() const { return has_moves() || (is_only_watched() && state_.is_answered); }
+  /// Only if can_undo().
+  Timeline::Position position_after_undo() const;
 
   void give_answer(std::optional<std::size_t> answer);
   void open_hint();

@@ -73,7 +73,7 @@ class Playback {
   /// Call this after the timeline jumps. Pauses in the `reviewing` state unless the jump was to the
   /// end.
   void after_jump();
-  /// Call this after Timeline::restart(). Keeps the speed, any pause() in effect, and the list of
+  /// Call this once the timeline has a new run. Keeps the speed, any pause() in effect, and the list of
   /// moments already shown.
   void after_restart();
   /// Call this after Undo. If it has returned to a moment or to review()'s pause, the clock stops there again.

@@ -79,8 +79,6 @@ void Timeline::take_back_last_command() {
   const Milliseconds end = end_;
   move_to({commands_.back().at, commands_.size() - 1});
   discard_future();
-  // A drag does this for every notch, so the earlier commands are replayed only once.
-  if (checkpoints_.back().applied < applied_count_) add_checkpoint();
   wait_until(end);
   if (on_jump) on_jump();
 }
@@ -122,6 +120,29 @@ void Timeline::go_to(Position position) {
   if (on_jump) on_jump();
 }
 
+bool Timeline::move_toward(Position position) {
+  if (position.applied > 0) position.at = std::max(position.at, commands_[position.applied - 1].at);
+  start_near(position);
+  const bool has_command = applied_count_ < position.applied;
+  const Milliseconds due = has_command ? commands_[applied_count_].at : position.at;
+  if (now() < due) {
+    run_until(end_of_slice(due));
+  } else if (has_command) {
+    apply_next_command();
+    checkpoint_if_due();
+  }
+  if (at_end()) end_model_.reset();
+  return !is_before(this->position(), position);
+}
+
+void Timeline::take_bookmark_from(Timeline twin) {
+  bookmark_ = {twin.applied_count_, std::move(twin.model_)};
+  // On its way, the copy may have rebuilt checkpoints that were freed.
+  checkpoints_ = std::move(twin.checkpoints_);
+  checkpoint_interval_ = twin.checkpoint_interval_;
+  commands_per_checkpoint_ = twin.commands_per_checkpoint_;
+}
+
 void Timeline::swap_runs() {
   if (!other_run_) return;
   move_to(end());
@@ -129,11 +150,6 @@ void Timeline::swap_runs() {
   exchange(*other);
   other_run_ = std::move(other);
   if (on_jump) on_jump();
-}
-
-void Timeline::restart(std::unique_ptr<Model> initial) {
-  Timeline fresh{std::move(initial)};
-  exchange(fresh);
 }
 
 Timeline Timeline::copy() const {
@@ -159,6 +175,7 @@ Timeline Timeline::copy_with(std::unique_ptr<Model> model, std::size_t applied) 
   twin.end_ = end_;
   twin.truncated_ = truncated_;
   twin.checkpoints_ = checkpoints_;
+  twin.bookmark_ = bookmark_;
   twin.checkpoint_interval_ = checkpoint_interval_;
   twin.commands_per_checkpoint_ = commands_per_checkpoint_;
   return twin;
@@ -177,32 +194,35 @@ void Timeline::run_until(Milliseconds at) {
   }
 }
 
-// Replays from the closest state at or before the target: the current model, a checkpoint, or the end.
-void Timeline::move_to(Position position) {
-  const auto [at, applied] = position;
+const Timeline::Checkpoint& Timeline::checkpoint_before(Position position) const {
+  const Checkpoint* nearest = &checkpoints_.front();
+  for (const Checkpoint& checkpoint : checkpoints_) {
+    if (!is_before(position, checkpoint.position())) nearest = &checkpoint;
+  }
+  const bool is_bookmark_nearer = bookmark_.model && !is_before(position, bookmark_.position()) &&
+                                  !is_before(bookmark_.position(), nearest->position());
+  return is_bookmark_nearer ? bookmark_ : *nearest;
+}
+
+// Goes to the closest state at or before the target: the current model, a checkpoint, or the end.
+void Timeline::start_near(Position position) {
   if (checkpoints_.empty()) checkpoint_if_due();
-  const bool is_forward = at >= now() && applied >= applied_count_;
+  const bool is_forward = !is_before(position, this->position());
   if (!is_forward && at_end()) end_model_ = std::move(model_);
-  if (end_model_ && at >= end_ && applied == commands_.size()) {
+  if (end_model_ && !is_before(position, end())) {
     model_ = std::move(end_model_);
-    applied_count_ = applied;
-  } else {
-    const Checkpoint* nearest = nullptr;
-    for (const Checkpoint& checkpoint : checkpoints_) {
-      if (checkpoint.applied <= applied && checkpoint.model->now() <= at) nearest = &checkpoint;
-    }
-    if (!is_forward || nearest->model->now() > now() || nearest->applied > applied_count_) {
-      model_ = nearest->model->copy();
-      applied_count_ = nearest->applied;
-    }
+    applied_count_ = commands_.size();
+    return;
   }
-  while (applied_count_ < applied) {
-    run_until(commands_[applied_count_].at);
-    apply_next_command();
-    checkpoint_if_due();
+  const Checkpoint& nearest = checkpoint_before(position);
+  if (is_forward && !is_before(this->position(), nearest.position())) return;
+  model_ = nearest.model->copy();
+  applied_count_ = nearest.applied;
+}
+
+void Timeline::move_to(Position position) {
+  while (!move_toward(position)) {
   }
-  run_until(at);
-  if (at_end()) end_model_.reset();
 }
 
 // Ends the run at the current position, and keeps the longer version as the other run.
@@ -217,10 +237,9 @@ void Timeline::discard_future() {
   commands_.resize(applied_count_);
   unmade_ = unmade_until(position());
   end_ = now();
-  while (!checkpoints_.empty() && (checkpoints_.back().applied > applied_count_ ||
-                                   checkpoints_.back().model->now() > now())) {
+  while (!checkpoints_.empty() && is_before(position(), checkpoints_.back().position()))
     checkpoints_.pop_back();
-  }
+  if (bookmark_.model && is_before(position(), bookmark_.position())) bookmark_ = {};
 }
 
 void Timeline::checkpoint_if_due() {
@@ -258,6 +277,7 @@ void Timeline::truncate() {
   for (Checkpoint& checkpoint : checkpoints_) checkpoint.applied -= dropped_count;
   beginning_ = checkpoints_.front().model->now();
   truncated_ = true;
+  bookmark_ = {};
   unmade_.clear();
   other_run_.reset();
 }

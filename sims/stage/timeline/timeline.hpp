@@ -26,6 +26,9 @@ class Timeline {
   /// Once the log is longer than this, its oldest commands are discarded.
   static constexpr std::size_t max_commands = 10000;
 
+  /// Work that is done in steps lets this much of a run pass in each.
+  static constexpr Milliseconds slice = 1s;
+
   /// A point in the run. Commands take no time, so a time alone doesn't say whether a command has
   /// been applied yet.
   struct Position {
@@ -75,6 +78,11 @@ class Timeline {
     return before_last_move(kept, applied_count_);
   }
 
+  /// Where the next slice on the way to `at` ends. An idle model gets there in one.
+  Milliseconds end_of_slice(Milliseconds at) const {
+    return model_->moving() ? std::min(at, now() + slice) : at;
+  }
+
   bool at_end() const { return applied_count_ == commands_.size() && now() >= end_; }
   /// Whether advance() would do anything.
   bool can_advance() const { return model_->moving() || !at_end(); }
@@ -98,20 +106,30 @@ class Timeline {
   /// Jumps to a position between beginning() and end().
   void go_to(Position position);
 
+  // A long jump can be prepared in steps: a copy moves toward the position, and leaves a bookmark there.
+
+  /// Applies one command, or lets a slice of time pass. Returns whether the timeline has arrived.
+  bool move_toward(Position position);
+  /// Makes a jump to the current position cost nothing, until the next bookmark.
+  void set_bookmark() { bookmark_ = {applied_count_, model_->copy()}; }
+  /// The same for the position of a copy of this run.
+  void take_bookmark_from(Timeline twin);
+
   /// The final state of the run that the latest fork abandoned, or null.
   const Model* other_run() const { return other_run_ ? &other_run_->model() : nullptr; }
   /// Switches to the end of the other run. The current run becomes the other one.
   void swap_runs();
 
-  /// Discards both runs and starts a new one.
-  void restart(std::unique_ptr<Model> initial);
   /// Trades everything but on_jump with another timeline, without calling it.
   void exchange(Timeline& other) {
     std::swap(*this, other);
     std::swap(on_jump, other.on_jump);
   }
   /// Call this after changing the initial model's settings directly, before the first command.
-  void discard_checkpoints() { checkpoints_.clear(); }
+  void discard_checkpoints() {
+    checkpoints_.clear();
+    bookmark_ = {};
+  }
 
   // Copies share their checkpoints with the original. They have no other run, and no on_jump.
 
@@ -121,17 +139,22 @@ class Timeline {
   /// Frees all checkpoints but the first, so the next rewind has to replay the run from there.
   void keep_first_checkpoint() {
     checkpoints_.resize(std::min<std::size_t>(checkpoints_.size(), 1));
+    bookmark_ = {};
   }
 
  private:
   struct Checkpoint {
     std::size_t applied = 0;  // how many commands of the log this model has applied
-    std::shared_ptr<const Model> model;
+    std::shared_ptr<const Model> model{};
+
+    Position position() const { return {model->now(), applied}; }
   };
 
   Timeline copy_with(std::unique_ptr<Model> model, std::size_t applied) const;
   void apply_next_command();
   void run_until(Milliseconds at);
+  const Checkpoint& checkpoint_before(Position position) const;
+  void start_near(Position position);
   void move_to(Position position);
   void fork();
   void discard_future();
@@ -149,6 +172,7 @@ class Timeline {
   std::unique_ptr<Timeline> other_run_;  // at its end
 
   std::vector<Checkpoint> checkpoints_;  // in order; the first is at beginning()
+  Checkpoint bookmark_;                  // has no model unless one is set
   // A new checkpoint is due after this much time or this many commands.
   Milliseconds checkpoint_interval_ = 0ms;
   std::size_t commands_per_checkpoint_ = 0;

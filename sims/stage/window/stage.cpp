@@ -35,6 +35,7 @@ void Stage::frame() {
       std::min(static_cast<float>(now - last_tick_ms_) / 1000.f, max_frame_seconds);
   last_tick_ms_ = now;
   if (!is_held()) session_.tick(seconds);
+  perform_waiting_gestures();
   scene_.begin_frame(seconds);
   if (frames_to_draw_ > 0) --frames_to_draw_;
   drawn_changes_ = session_.run().counters().changes;
@@ -55,8 +56,8 @@ void Stage::handle_queued_input() {
 
 bool Stage::wants_frame() const {
   if (!visible_) return false;
-  return frames_to_draw_ > 0 || scene_.pending() || (session_.running() && !is_held()) ||
-         scene_.moving();
+  return frames_to_draw_ > 0 || scene_.pending() || !waiting_gestures_.empty() ||
+         (session_.running() && !is_held()) || scene_.moving();
 }
 
 bool Stage::is_still() const {
@@ -177,16 +178,27 @@ void Stage::draw(Pane pane) {
   // Letters are measured in whole pixels, so a new font changes the widths of chips.
   if (has_new_font && pane == scene_pane) notified_scene_size_ = {};
   context.begin(size);
-  const std::vector<Command> commands =
-      scene_.draw(pane, {0, 0, size.x, size.y}, options_, context);
+  std::vector<Command> commands = scene_.draw(pane, {0, 0, size.x, size.y}, options_, context);
   if (screen_->show(pane, context, options_)) unchanged_frames_ = 0;
   if (commands.empty()) return;
-  // The scene has checked each command. Any other error means that an earlier command of the same
-  // stroke has made this one pointless.
-  const auto error = session_.perform_gesture(commands);
-  if (error && error->reason == stage_texts::task_budget_spent.view())
-    scene_.refuse_gesture(error->reason);
-  frames_to_draw_ = std::max(frames_to_draw_, 2);
+  waiting_gestures_.push_back(std::move(commands));
+  perform_waiting_gestures();
+}
+
+void Stage::perform_waiting_gestures() {
+  Work& work = session_.work();
+  while (!waiting_gestures_.empty() && (!work.is_pending() || work.is_open_ended())) {
+    const std::vector<Command> commands = std::move(waiting_gestures_.front());
+    waiting_gestures_.erase(waiting_gestures_.begin());
+    // A second command would stop the work of the first.
+    const bool could_wait = work.set_may_wait(leaves_work && commands.size() == 1);
+    // The scene has checked each command. Any other error means that an earlier one has made it pointless.
+    const auto error = session_.perform_gesture(commands);
+    work.set_may_wait(could_wait);
+    if (error && error->reason == stage_texts::task_budget_spent.view())
+      scene_.refuse_gesture(error->reason);
+    frames_to_draw_ = std::max(frames_to_draw_, 2);
+  }
 }
 
 void Stage::notify_hover() {

@@ -75,6 +75,9 @@ class Stage {
   std::uint64_t frames() const { return frame_count_; }
   const Scene& scene() const { return scene_; }
 
+  /// Whether a gesture may leave work unfinished, because whoever gets on_changed goes on with it.
+  bool leaves_work = false;
+
   /// Called after a frame in which the state, the controls or their positions may have changed, and
   /// five times a second while the session is running.
   Callback<void()> on_changed;
@@ -89,6 +92,7 @@ class Stage {
   }
   void read_events();
   void draw(Pane pane);
+  void perform_waiting_gestures();
   void notify_hover();
   void notify_changes();
   std::vector<float> control_positions() const;
@@ -104,6 +108,8 @@ class Stage {
   std::unique_ptr<Screen> screen_;
   RenderOptions options_;
   HoverInfo hover_;
+  // The commands of each gesture that has yet to be performed, oldest first. They wait for any work.
+  std::vector<std::vector<Command>> waiting_gestures_;
   bool visible_ = true;
   bool has_been_seen_ = false;
   Milliseconds hold_at_ = Milliseconds::max();

@@ -44,7 +44,7 @@ void WriteANode::declare() {
       .effect(Effect::starts_over)
       .when([this] { return setup_.challenge == Challenge::raft; }, texts::hunt_needs_raft);
   controls_.button("run", texts::run, [this] { begin_run(); }).shown(Shown::main);
-  // The editor state handles this button, because a search isn't part of a run.
+  // The Workbench handles this button, because a search isn't part of a run.
   controls_.button("find", texts::find, [] {})
       .shown(Shown::main)
       .when([this] { return !needs_review(); }, texts::run_first);
@@ -127,7 +127,7 @@ void WriteANode::begin_run() {
   note_events();
 }
 
-// The editor state has usually computed the run already, in slices.
+// The Workbench has usually computed the run already, in slices.
 void WriteANode::compute(const workload::Scenario& scenario) {
   recorded_ = workspace_ ? workspace_->find(setup_.exercise(), scenario) : nullptr;
   if (recorded_) return;
@@ -179,7 +179,7 @@ std::optional<Milliseconds> WriteANode::fails_at() const {
   return origin_ + Milliseconds{whole_ms(recorded_->run.verdict.at)};
 }
 
-std::optional<Milliseconds> WriteANode::opens_at() const {
+std::optional<Milliseconds> WriteANode::time_to_study() const {
   if (!fails_at() || !setup_.has_schedule() || is_example_schedule(setup_.schedule))
     return fails_at();
   return origin_ + Milliseconds{whole_ms(recorded_->explanation.cause_at)};

@@ -65,7 +65,7 @@ class WriteANode : public ModelOf<WriteANode> {
   bool judged() const { return recorded_ && played_ >= recorded_->run.verdict.at; }
   std::optional<Milliseconds> fails_at() const;
   /// Where a failed run opens: at the cause if a search scheduled it, and otherwise at the failure.
-  std::optional<Milliseconds> opens_at() const;
+  std::optional<Milliseconds> time_to_study() const override;
   /// Whether a fault of that kind affects the node right now.
   bool has_fault(workload::Fault::Kind kind, NodeId node) const;
   bool is_down(NodeId node) const;

@@ -1,6 +1,6 @@
 #pragma once
 // Where the programs come from. programs.cpp has C++ programs from the core, for the desktop and the
-// tests; the WebAssembly module links web/module/write_a_node.cpp in its place, which asks the
+// tests; the WebAssembly module links web/module/bindings/write_a_node.cpp in its place, which asks the
 // page's interpreter.
 
 #include <memory>

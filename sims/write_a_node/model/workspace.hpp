@@ -1,13 +1,12 @@
 #pragma once
-// What outlasts a run: the user's program, the search and the run being computed. The editor state
-// changes it, and all of the session's models read it.
+// What outlasts a run: the user's program, the search and the run being computed. The Workbench
+// changes it, and all of its models read it.
 
 #include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
 
-#include "stage/session/editor_state.hpp"
 #include "write_a_node/model/programs.hpp"
 #include "write_a_node/model/recorded_run.hpp"
 #include "write_a_node/model/search.hpp"
@@ -40,7 +39,5 @@ struct Workspace {
 // Each injected fault recomputes the run, also when a link is opened.
 constexpr std::size_t most_faults = 20;
 constexpr std::size_t longest_program = 20'000;  // bytes
-
-std::unique_ptr<EditorState> make_node_editor();
 
 }  // namespace microsims::write_a_node_sim

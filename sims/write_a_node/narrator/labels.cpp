@@ -39,7 +39,7 @@ Headline headline_of(const WriteANode& model) {
       ended = &fault;
     }
   }
-  if (model.now() == model.opens_at())
+  if (model.now() == model.time_to_study())
     return {phrase({texts::rewound, active.empty() ? "" : " · ", active}), Tone::bad};
   return active.empty() && ended ? Headline{fault_words(*ended, false)}
                                  : Headline{active, Tone::bad};

@@ -84,7 +84,8 @@ void print_summary(const SceneSummary& summary) {
 int main(int count, char** arguments) {
   const Sim* sim = count == 2 ? find_sim(arguments[1]) : nullptr;
   if (!sim) return 2;
-  Session session{*sim, 1};
+  const auto session_owner = new_session(*sim, 1);
+  Session& session = *session_owner;
   SessionBuilder{session}.open("");
   play::Listener listener{session};
   session.goals().start(0);

@@ -43,8 +43,8 @@ void check_moves(const Session& session, const MigratedLink& link, Problems& pro
   const std::vector<UnmadeMove> unmade = unmade_moves(session);
   const std::size_t stored = StoredLink{link.query}.moves().size();
   const std::size_t kept = session.timeline().commands().size() + unmade.size();
-  // A task without a run plays its own start, and an editor's controls are never logged.
-  if (stored > 0 && kept != stored && !session.editor())
+  // A task without a run plays its own start, and Write a Node drops the moves before its last run.
+  if (stored > 0 && kept != stored && !session.sim().starts_runs_afresh)
     problems.push_back(phrase({"it has ", stored, " moves, and the run has ", kept}));
   if (unmade.empty() || !link.warnings.empty()) return;
   // The first one may explain the others.

@@ -6,8 +6,8 @@
 
 #include "random/distributions.hpp"
 #include "random_input.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/session/link.hpp"
-#include "stage/session/link_format.hpp"
 #include "stage/session/session_builder.hpp"
 #include "stage/text/text.hpp"
 
@@ -70,7 +70,8 @@ std::uint32_t seed_of_page(const play::Draw& draw) {
 
 // The settings that somebody leaves behind, some of them after a little play.
 std::string settings_link(const Sim& sim, const play::Draw& draw) {
-  Session session{sim, seed_of_page(draw)};
+  const auto session_owner = new_session(sim, seed_of_page(draw));
+  Session& session = *session_owner;
   session.navigator().show_simulation();
   for (std::uint32_t i = draw(8) + 1; i > 0; --i) {
     std::vector<const Control*> settings;
@@ -90,14 +91,16 @@ std::string settings_link(const Sim& sim, const play::Draw& draw) {
 
 // A page that an author gave some settings, played for a while; at times somebody went back.
 std::string moment_link(const Sim& sim, const play::Draw& draw) {
-  Session session{sim, seed_of_page(draw)};
+  const auto session_owner = new_session(sim, seed_of_page(draw));
+  Session& session = *session_owner;
   std::string page = phrase({"story=0&seed=", session.run().initial().seed});
   std::vector<std::string> ids;
   for (const Control* control : session.controls()) {
     if (is_setting(session, *control)) ids.push_back(control->id);
   }
   if (draw(2) == 0) {
-    Session author{sim, 1};
+    const auto author_owner = new_session(sim, 1);
+    Session& author = *author_owner;
     InitialSettings chosen;
     for (const std::string& id : ids) {
       const Control& control = *author.find(id);
@@ -122,7 +125,8 @@ std::string moment_link(const Sim& sim, const play::Draw& draw) {
 
 std::string solution_link(const Sim& sim, std::string_view puzzle) {
   constexpr int most_seconds = 200;
-  Session session{sim, 1};
+  const auto session_owner = new_session(sim, 1);
+  Session& session = *session_owner;
   (void)session.navigator().open_task(puzzle);
   session.navigator().act_in_task(&TaskPlayer::show_solution);
   for (int i = 0; i < most_seconds && session.tasks().screen() != TaskPlayer::Screen::result; ++i)
@@ -153,7 +157,7 @@ std::vector<std::string> settings_without_effect(const Session& session, std::st
     std::string_view value = parameter;
     const std::string_view name = take_until(value, '=');
     if (is_listed(name, "link-version,seed,do,at")) continue;
-    if (name == "program" && session.editor()) continue;
+    if (name == session.own_parameter()) continue;
     if (name == "task") continue;  // an unknown one has a warning
     const Control* control = session.find(name);
     if (!control) {

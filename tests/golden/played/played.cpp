@@ -64,7 +64,7 @@ std::string words_in(const Session& session) {
 class Player {
  public:
   Player(const Sim& sim, std::uint32_t seed, Snapshot snapshot)
-      : session_(sim, seed), rng_(seed), snapshot_(snapshot) {}
+      : owner_(new_session(sim, seed)), rng_(seed), snapshot_(snapshot) {}
 
   const Session& session() const { return session_; }
 
@@ -122,7 +122,8 @@ class Player {
 
   std::uint32_t draw(std::uint32_t bound) { return distributed::uniform_below(rng_, bound); }
 
-  Session session_;
+  std::unique_ptr<Session> owner_;
+  Session& session_ = *owner_;
   distributed::Generator rng_;
   Snapshot snapshot_;
   Moves moves_;

@@ -14,6 +14,7 @@
 #include "random/distributions.hpp"
 #include "random_input.hpp"
 #include "snapshot.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/model/controls_json.hpp"
 #include "stage/narration/announcer.hpp"
 #include "stage/narration/history.hpp"
@@ -21,7 +22,6 @@
 #include "stage/scene/page_json.hpp"
 #include "stage/scene/scene.hpp"
 #include "stage/session/link.hpp"
-#include "stage/session/link_format.hpp"
 #include "stage/story/story_json.hpp"
 
 using namespace microsims;

@@ -97,7 +97,8 @@ class Examples {
   }
 
   void play(std::uint32_t seed) {
-    Session session{sim_, seed % 8 + 1};
+    const auto session_owner = new_session(sim_, seed % 8 + 1);
+    Session& session = *session_owner;
     if (seed % 4 == 3) SessionBuilder{session}.open("link-version&story");
     session.navigator().show_simulation();
     distributed::Generator rng{seed};

@@ -17,7 +17,7 @@
 #include "hash/xxh64.hpp"
 #include "json_reader.hpp"
 #include "snapshot.hpp"
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/session/session.hpp"
 #include "stage/story/task_words.hpp"
 
@@ -103,7 +103,8 @@ void print_heading(std::string_view kind, std::string_view id) {
 
 // Each task has its own run, so its first changes are relative to a page that has just loaded.
 void print_task(const Sim& sim, const tasks::Task& task) {
-  Session session{sim, story_seed};
+  const auto session_owner = new_session(sim, story_seed);
+  Session& session = *session_owner;
   Transcript transcript{session};
   (void)session.navigator().open_task(task.texts.id);
   const TaskPlayer& player = session.tasks();
@@ -138,7 +139,8 @@ int main(int count, char** arguments) {
   const Sim* sim = count == 2 ? find_sim(arguments[1]) : nullptr;
   if (!sim) return 2;
   const play::KeysAsWords keys{*sim};
-  Session session{*sim, story_seed};
+  const auto session_owner = new_session(*sim, story_seed);
+  Session& session = *session_owner;
   print_line(phrase({"load ", sim->id, ", seed ", story_seed, "\n----"}));
   const std::string state = play::state(session.model());
   const char* json = state.c_str();

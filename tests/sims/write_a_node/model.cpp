@@ -11,6 +11,7 @@
 #include "stage/narration/presenter.hpp"
 #include "stage/session/link.hpp"
 #include "workload/examples.hpp"
+#include "write_a_node/workbench.hpp"
 
 using namespace microsims;
 using namespace microsims::write_a_node_sim;
@@ -30,7 +31,7 @@ constexpr std::string_view long_run = "?challenge=raft&nodes=25&operations=100&p
 
 int count_slices(Session& session) {
   int slices = 0;
-  for (; session.run().working(); ++slices) session.editor()->work(session);
+  for (; session.work().is_pending(); ++slices) session.work().step();
   return slices;
 }
 
@@ -89,7 +90,7 @@ TEST_CASE("Each starting program but Echo's is broken by a search", "[write-a-no
     const WriteANode& model = play::model_of<WriteANode>(*session);
     CHECK(model.run_shown()->verdict.kind == kind);
     CHECK(model.run_shown()->faults.size() == (fault ? 1 : 0));
-    CHECK(model.opens_at() == session->timeline().now());
+    CHECK(model.time_to_study() == session->timeline().now());
     CHECK_FALSE(model.solved());
     // A link has the run that was found, but not the search's statistics.
     const auto linked = open_node(play::link_to(*session));
@@ -124,7 +125,7 @@ TEST_CASE("A shrunk failure names its fault, and passes without it", "[write-a-n
   REQUIRE(needed.size() == 1);
   CHECK(play::state(model()).find(R"("needed":[{"kind":"restart","count":1,)") !=
         std::string::npos);
-  CHECK(model().opens_at() < model().fails_at());
+  CHECK(model().time_to_study() < model().fails_at());
   play::set(*session, "schedule", needed[0].without);
   play::press(*session, "run");
   CHECK(model().run_shown()->verdict.passed());
@@ -213,9 +214,9 @@ TEST_CASE("A search works in slices, also while paused, and any command ends it"
   CHECK(play::model_of<WriteANode>(*session).search()->tried() == 5);
   CHECK(play::state(session->model()).find("\"running\":true") != std::string::npos);
   play::set(*session, "nodes", "4");
-  CHECK_FALSE(session->run().working());
+  CHECK_FALSE(session->work().is_pending());
   std::vector<std::string> warnings;
-  CHECK_FALSE(play::open(session->sim(), "?do=find@0", &warnings)->run().working());
+  CHECK_FALSE(play::open(session->sim(), "?do=find@0", &warnings)->work().is_pending());
   CHECK(warnings.size() == 1);
 }
 
@@ -257,6 +258,7 @@ TEST_CASE("A slice of a run has a bounded number of calls, and slicing changes n
 TEST_CASE("Run and a fault wait for a long run, and a link repeats both", "[write-a-node]") {
   const auto session = open_node(long_run);
   const auto model = [&]() -> const WriteANode& { return play::model_of<WriteANode>(*session); };
+  session->work().set_may_wait(true);
   play::press(*session, "run");
   CHECK_FALSE(model().run_shown());
   CHECK(play::state(model()).find("\"running\":true") != std::string::npos);
@@ -276,12 +278,22 @@ TEST_CASE("Run and a fault wait for a long run, and a link repeats both", "[writ
   CHECK(play::state(open_node(query)->model()) == play::state(model()));
 }
 
-TEST_CASE("Any command ends the wait for a long run", "[write-a-node]") {
+TEST_CASE("A script has the verdict of its own long run at once", "[write-a-node]") {
   const auto session = open_node(long_run);
   play::press(*session, "run");
-  REQUIRE(session->run().working());
+  CHECK(play::model_of<WriteANode>(*session).run_shown());
+}
+
+TEST_CASE("A move ends the wait for a long run, and pausing or waiting doesn't", "[write-a-node]") {
+  const auto session = open_node(long_run);
+  session->work().set_may_wait(true);
+  play::press(*session, "run");
+  session->work().set_may_wait(false);
+  play::set(*session, "pause", "true");
+  REQUIRE_FALSE(session->advance(1));
+  REQUIRE(session->work().is_pending());
   play::set(*session, "nodes", "4");
-  CHECK_FALSE(session->run().working());
+  CHECK_FALSE(session->work().is_pending());
   CHECK_FALSE(play::model_of<WriteANode>(*session).run_shown());
 }
 
@@ -293,7 +305,7 @@ TEST_CASE("A search's long run takes several slices, and starts over if another 
     int slices = 0;
     for (; play::model_of<WriteANode>(*session).search()->tried() == 0; ++slices) {
       if (is_interrupted && slices == 2) (void)open_node("?do=run@0");
-      session->editor()->work(*session);
+      session->work().step();
     }
     return slices;
   };
@@ -322,7 +334,7 @@ TEST_CASE("The wall clock plays a run to its end, then shows the cause of its fa
   CHECK(session->timeline().now() == 0ms);
   const double wall = watch(*session);
   CHECK((wall > 0.2 && wall < 9));
-  CHECK(session->timeline().now() == play::model_of<WriteANode>(*session).opens_at());
+  CHECK(session->timeline().now() == play::model_of<WriteANode>(*session).time_to_study());
   CHECK(session->timeline().end().at ==
         Microseconds{play::model_of<WriteANode>(*session).run_shown()->ended_at});
   session->playback().resume();
@@ -383,24 +395,24 @@ TEST_CASE("Another program starts over with the same seed and settings, and is i
   const auto session = open_node("");
   search(*session);
   const std::uint32_t seed = session->run().initial().seed;
-  EditorState& editor = *session->editor();
-  REQUIRE_FALSE(editor.set_program(*session, "", false));
+  auto& workbench = dynamic_cast<Workbench&>(*session);
+  REQUIRE_FALSE(workbench.set_program(""));
   CHECK(play::model_of<WriteANode>(*session).fails_at());
-  REQUIRE_FALSE(editor.set_program(*session, "solution", false));
+  REQUIRE_FALSE(workbench.set_program("solution"));
   CHECK((session->timeline().end().at == 0ms && session->run().initial().seed == seed &&
          play::model_of<WriteANode>(*session).setup().has_schedule()));
   play::press(*session, "run");
   CHECK(play::model_of<WriteANode>(*session).run_shown()->verdict.passed());
 
-  REQUIRE_FALSE(editor.set_program(*session, "a & b\n", false));
+  REQUIRE_FALSE(workbench.set_program("a & b\n"));
   play::press(*session, "reset");
   for (const std::string& query : {play::link_to(*session), settings_query(*session)}) {
     CHECK(query.find("program=") == query.rfind("program="));
     const auto linked = open_node(query);
-    CHECK(linked->editor()->program(linked->model()) == "a & b\n");
+    CHECK(dynamic_cast<Workbench&>(*linked).program() == "a & b\n");
   }
-  CHECK(editor.set_program(*session, std::string(longest_program + 1, ' '), false));
-  CHECK(editor.program(session->model()) == "a & b\n");
+  CHECK(workbench.set_program(std::string(longest_program + 1, ' ')));
+  CHECK(workbench.program() == "a & b\n");
 }
 
 TEST_CASE("A program from a link waits for Run, and its moment comes then", "[write-a-node]") {

@@ -6,6 +6,7 @@
 #include "write_a_node/model/model.hpp"
 #include "write_a_node/model/verdict.hpp"
 #include "write_a_node/narrator/labels.hpp"
+#include "write_a_node/workbench.hpp"
 
 using namespace microsims;
 using namespace microsims::write_a_node_sim;
@@ -27,7 +28,7 @@ void finish_search(Session& session) {
 }  // namespace
 
 TEST_CASE("Each step of Write a Node shows the failure that it describes", "[write-a-node]") {
-  Session session{*find_sim("write-a-node"), 5};
+  Workbench session{*find_sim("write-a-node"), 5};
   CHECK(run_after(session, "restart").verdict.value == "\"n2-1\"");
   CHECK(play::scene_shows(session, texts::title_duplicate_id));
 
@@ -55,13 +56,13 @@ TEST_CASE("Each step of Write a Node shows the failure that it describes", "[wri
 
 TEST_CASE("The story's challenge lasts through runs and searches, and the solution doesn't win it",
           "[write-a-node]") {
-  Session session{*find_sim("write-a-node"), 1};
+  Workbench session{*find_sim("write-a-node"), 1};
   play::open_task(session, "challenge");
   play::press(session, "run");
   finish_search(session);
   CHECK(session.tasks().status().key == texts::challenge_failed);
 
-  REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
+  REQUIRE_FALSE(session.set_program("solution"));
   CHECK(play::moves(session, "run ...") == texts::challenge_passed);
   finish_search(session);
   CHECK(session.tasks().status().key == texts::challenge_built_in);
@@ -69,7 +70,7 @@ TEST_CASE("The story's challenge lasts through runs and searches, and the soluti
 }
 
 TEST_CASE("A challenge that was done for the learner earns no point", "[write-a-node]") {
-  Session session{*find_sim("write-a-node"), 1};
+  Workbench session{*find_sim("write-a-node"), 1};
   play::open_task(session, "challenge");
   play::do_it_for_me(session);
   finish_search(session);
@@ -81,12 +82,12 @@ TEST_CASE("A challenge that was done for the learner earns no point", "[write-a-
 
 TEST_CASE("Another challenge leaves the story, and a success there doesn't count in it",
           "[write-a-node]") {
-  Session session{*find_sim("write-a-node"), 1};
+  Workbench session{*find_sim("write-a-node"), 1};
   play::open_task(session, "challenge");
   play::moves(session, "run ...");
   session.navigator().show_simulation();
   play::set(session, "challenge", "echo");
-  REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
+  REQUIRE_FALSE(session.set_program("solution"));
   finish_search(session);
   REQUIRE(play::model_of<WriteANode>(session).solved());
   session.navigator().show_story();
@@ -97,9 +98,9 @@ TEST_CASE("Another challenge leaves the story, and a success there doesn't count
 }
 
 TEST_CASE("An edit restarts the run in the same step, with that step's faults", "[write-a-node]") {
-  Session session{*find_sim("write-a-node"), 1};
+  Workbench session{*find_sim("write-a-node"), 1};
   run_after(session, "restart");
-  REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
+  REQUIRE_FALSE(session.set_program("solution"));
   CHECK(session.navigator().current_task() == "restart");
   CHECK(session.timeline().end().at == 0ms);
   CHECK(play::moves(session, "run ...") == texts::restart_fixed);
@@ -110,7 +111,7 @@ TEST_CASE("An edit restarts the run in the same step, with that step's faults", 
 
 TEST_CASE("A partition cuts only the links that cross it, and only while it lasts",
           "[write-a-node]") {
-  Session session{*find_sim("write-a-node"), 1};
+  Workbench session{*find_sim("write-a-node"), 1};
   const auto model = [&]() -> const WriteANode& { return play::model_of<WriteANode>(session); };
   play::open_task(session, "partition");
   play::moves(session, "run +500");
@@ -122,9 +123,9 @@ TEST_CASE("A partition cuts only the links that cross it, and only while it last
 }
 
 TEST_CASE("Restart brings back the program of a step", "[write-a-node]") {
-  Session session{*find_sim("write-a-node"), 1};
+  Workbench session{*find_sim("write-a-node"), 1};
   play::open_task(session, "partition");
-  REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
+  REQUIRE_FALSE(session.set_program("solution"));
   CHECK(play::moves(session, "run ...") == texts::own_passed);
   session.navigator().act_in_task(&TaskPlayer::restart);
   CHECK(play::model_of<WriteANode>(session).source().kind == Source::Kind::start);
@@ -141,7 +142,7 @@ TEST_CASE("A link from the time when the steps shared one run opens at its step"
 
 TEST_CASE("Client messages are folded only if there are messages between nodes to show",
           "[write-a-node]") {
-  Session session{*find_sim("write-a-node"), 1};
+  Workbench session{*find_sim("write-a-node"), 1};
   const auto has_request_arrows = [&] {
     const WriteANode& model = play::model_of<WriteANode>(session);
     return std::ranges::any_of(model.record().messages(), [&](const Message& message) {
@@ -158,7 +159,7 @@ TEST_CASE("Client messages are folded only if there are messages between nodes t
 TEST_CASE("The learner's own run completes a step if it ends like the example", "[write-a-node]") {
   for (const char* step : {"partition", "retry", "stale-read", "merge"}) {
     INFO(step);
-    Session session{*find_sim("write-a-node"), 1};
+    Workbench session{*find_sim("write-a-node"), 1};
     play::open_task(session, step);
     const std::size_t index = session.tasks().index();
     const ExampleRun& example = run_of(example_in(index));
@@ -168,7 +169,7 @@ TEST_CASE("The learner's own run completes a step if it ends like the example", 
                 example.program == Source::Kind::solution ? "&program=solution" : ""}));
     play::moves(*own, "run ...");
     REQUIRE(play::model_of<WriteANode>(*own).example() == Example::none);
-    CHECK(play::model_of<WriteANode>(*own).opens_at() ==
+    CHECK(play::model_of<WriteANode>(*own).time_to_study() ==
           play::model_of<WriteANode>(*own).fails_at());
     CHECK(node_story()[index].goal({}, own->model()).kind == tasks::Status::Kind::won);
   }

@@ -4,8 +4,8 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "stage/link/link_format.hpp"
 #include "stage/migrations/table.hpp"
-#include "stage/session/link_format.hpp"
 #include "stage/texts.hpp"
 
 using namespace microsims;

@@ -138,7 +138,8 @@ TEST_CASE("No line of any sim leaves its card or its pane", "[scene]") {
   };
   for (const Sim* sim : tested_sims()) {
     for (const bool most : {false, true}) {
-      Session session{*sim, 1};
+      const auto session_owner = new_session(*sim, 1);
+      Session& session = *session_owner;
       for (const Control& control : session.model().controls().all()) {
         if (most && control.kind == ControlKind::slider)
           (void)session.set(control.id, control.range().max);
@@ -157,7 +158,8 @@ TEST_CASE("No picture and no answer on paper asks for a press", "[scene]") {
   DrawContext context;
   prepare_for_reading(context);
   for (const Sim* sim : tested_sims()) {
-    Session session{*sim, 1};
+    const auto session_owner = new_session(*sim, 1);
+    Session& session = *session_owner;
     std::size_t read = 0;
     press_each(session, [&] {
       draw_panes(session, context, {.size = {700, 320}, .for_print = true},

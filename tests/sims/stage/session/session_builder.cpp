@@ -114,6 +114,7 @@ TEST_CASE("A link opens in slices of a second or a move, and can be stopped", "[
   Session session{sim, 1};
   SessionBuilder builder{session};
   Counter::simulated = 0ms;
+  session.work().set_may_wait(true);
   builder.begin("do=double@0,double@0,double@30,on=false@60&at=86400", {.is_page = true});
   const auto work = [&] {
     return Counter::simulated + 1s * static_cast<int>(session.timeline().commands().size());
@@ -122,16 +123,17 @@ TEST_CASE("A link opens in slices of a second or a move, and can be stopped", "[
 
   SECTION("To the end") {
     int slices = 0;
-    for (Milliseconds before = 0ms; builder.play_slice(); before = work(), ++slices) {
+    for (Milliseconds before = 0ms; session.work().step(); before = work(), ++slices) {
       CHECK(work() - before <= 1s);
-      CHECK(builder.progress() < 1);
+      CHECK(session.work().progress() < 1);
     }
-    CHECK(slices == 60 + 4 + 1);  // all of the idle time is one slice
+    // All of the idle time is one slice, and beginning and ending take one each.
+    CHECK(slices == 60 + 4 + 1 + 2);
     CHECK(builder.finish().warnings.empty());
     CHECK(session.timeline().position() == Timeline::Position{24h, 4});
   }
   SECTION("Stopped") {
-    for (int slice = 0; slice < 12; ++slice) REQUIRE(builder.play_slice());
+    for (int slice = 0; slice < 1 + 12; ++slice) REQUIRE(session.work().step());
     CHECK(builder.finish().warnings.empty());
     CHECK(session.timeline().end() == Timeline::Position{10s, 2});
     CHECK(session.playback().paused());

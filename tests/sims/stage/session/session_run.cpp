@@ -8,9 +8,9 @@
 #include "counter.hpp"
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/narration/presenter.hpp"
 #include "stage/session/link.hpp"
-#include "stage/session/link_format.hpp"
 #include "stage/session/session_builder.hpp"
 #include "stage/texts.hpp"
 

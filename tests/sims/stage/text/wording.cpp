@@ -86,10 +86,12 @@ TEST_CASE("Other words change nothing else in a run", "[all-sims][wording]") {
   const auto without_commas = [](std::string text) { return std::erase(text, ','), text; };
   for (const Sim* sim : tested_sims()) {
     INFO(sim->id);
-    Session in_english{*sim, 1};
+    const auto in_english_owner = new_session(*sim, 1);
+    Session& in_english = *in_english_owner;
     const std::string english = play_at_random(in_english);
     const play::ShowKeys keys{*sim};
-    Session session{*sim, 1};
+    const auto session_owner = new_session(*sim, 1);
+    Session& session = *session_owner;
     CHECK(without_commas(without_keys(play_at_random(session))) == without_commas(english));
     for (const Control* each : session.controls()) CHECK(each->label != without_keys(each->label));
     for (const Mark& mark : session.timeline().record().marks())

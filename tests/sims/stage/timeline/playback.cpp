@@ -36,7 +36,8 @@ struct PlaybackFixture {
   }
   void press_go() { playback.execute({"go", std::nullopt}, ControlKind::button); }
   void restart() {
-    timeline.restart(std::make_unique<ClockWithMoment>());
+    Timeline fresh{std::make_unique<ClockWithMoment>()};
+    timeline.exchange(fresh);
     playback.after_restart();
   }
 

@@ -1,4 +1,4 @@
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
-#include "stage/session/query.hpp"
+#include "stage/link/query.hpp"
 
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 #include "stage/text/text.hpp"
 
 namespace microsims {

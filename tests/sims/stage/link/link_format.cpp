@@ -1,4 +1,4 @@
-#include "stage/session/link_format.hpp"
+#include "stage/link/link_format.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
