@@ -16,9 +16,13 @@ endif()
 target_compile_definitions(module-options INTERFACE
   EMSCRIPTEN_HAS_UNBOUND_TYPE_NAMES=0)  # Embind without run-time type information
 
-add_library(bindings OBJECT module/bindings.cpp)
+# A file in module/bindings that is named after a sim goes only into that sim's module (add_module).
+microsims_glob(binding_sources module *.cpp bindings/*.cpp)
+list(FILTER binding_sources EXCLUDE REGEX "/write_a_node\\.cpp$")
+add_library(bindings OBJECT ${binding_sources})
 target_compile_definitions(bindings PRIVATE MICROSIMS_VERSION="${PROJECT_VERSION}")
 target_link_libraries(bindings PUBLIC module-options stage PRIVATE own-code)
+compile_together(bindings)
 
 add_custom_target(modules ALL)
 
@@ -29,8 +33,8 @@ function(add_module name)
   set(folder "${PROJECT_BINARY_DIR}/modules/${id}")
   configure_file("${sources}/own_sim.cpp.in" "${folder}/own_sim.cpp")
   add_executable(${name}-module "${folder}/own_sim.cpp")
-  if(EXISTS "${sources}/${name}.cpp")  # bindings that only this sim needs
-    target_sources(${name}-module PRIVATE "${sources}/${name}.cpp")
+  if(EXISTS "${sources}/bindings/${name}.cpp")
+    target_sources(${name}-module PRIVATE "${sources}/bindings/${name}.cpp")
   endif()
   target_link_libraries(${name}-module PRIVATE own-code bindings ${name} ${name}-model)
   set_target_properties(${name}-module PROPERTIES OUTPUT_NAME sim RUNTIME_OUTPUT_DIRECTORY "${folder}")

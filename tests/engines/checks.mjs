@@ -47,6 +47,7 @@ const { link } = pictured(SIM);
 async function afterEach(page, runs, look) {
   await page.open('write-a-node', '', 'offline'); // for its interpreter
   const install = await bundle('web/node/runtime/install.ts', { minify: true, format: 'cjs', define: await constants() });
+  const bridge = await bundle('web/module/connect.mjs', { minify: true, format: 'cjs' });
   const results = [];
   for (const sim of new Set(runs.map(({ sim }) => sim))) {
     const { script, wasm } = readModule('build/web', sim);
@@ -56,10 +57,12 @@ async function afterEach(page, runs, look) {
         ${openLink}
         ${hashOf}
         const module = {};
+        (() => { ${bridge} })();
+        const { connect } = module.exports;
         (() => { ${install} })();
         const decode = (base64) => Uint8Array.from(atob(base64.trim()), (c) => c.charCodeAt(0));
         const compiled = await WebAssembly.compile(decode('${wasm.toString('base64')}'));
-        const engine = await createMicroSims({ instantiateWasm: (imports, done) => (WebAssembly.instantiate(compiled, imports).then(done), {}) });
+        const engine = connect(await createMicroSims({ instantiateWasm: (imports, done) => (WebAssembly.instantiate(compiled, imports).then(done), {}) }));
         engine.setFont(decode('${readFont('build/web').toString('base64')}'));
         if (engine.setProgram) await module.exports.install(engine, (id) => decode(document.getElementById(id).textContent));
         return links.map((link) => {
@@ -177,8 +180,8 @@ export const CHECKS = {
   },
 
   async 'all scenarios end in the same state, byte for byte'(page) {
-    const states = await afterEach(page, RUNS, (engine) => engine.state());
-    for (const [i, { sim, link, state }] of RUNS.entries()) assert.equal(states[i], state, sim + link);
+    const states = await afterEach(page, RUNS, (engine) => JSON.stringify(engine.state()));
+    for (const [i, { sim, link, state }] of RUNS.entries()) assert.equal(states[i], JSON.stringify(JSON.parse(state)), sim + link);
   },
 };
 

@@ -10,9 +10,10 @@ const { example } = await importEditorModule('programs');
 
 function search(challenge, program, query = '') {
   openLink(engine, 'write-a-node', `challenge=${challenge}&${query}`);
-  assert.equal(engine.setProgram(program) + engine.press('find'), '');
-  while (engine.findMore());
-  return JSON.parse(engine.state());
+  engine.setProgram(program);
+  engine.press('find');
+  while (engine.continueWork());
+  return engine.state();
 }
 
 /** The first node in sight serves, once the same majority has been in sight for `calmMs`. */

@@ -13,10 +13,11 @@ const engine = await loadEngine('build/web', 'write-a-node');
 /** Whether the search finds a failure in time. It doesn't wait for the shrinking. */
 function finds(program, seed) {
   openLink(engine, 'write-a-node', `challenge=raft&seeds=1&seed=${seed}`);
-  assert.equal(engine.setProgram(program) + engine.press('find'), '');
+  engine.setProgram(program);
+  engine.press('find');
   for (let runs = 0; runs < MAX_RUNS; ) {
-    engine.findMore();
-    const { search } = JSON.parse(engine.state());
+    engine.continueWork();
+    const { search } = engine.state();
     if (search.found || search.done) return search.found;
     runs = search.runs;
   }

@@ -22,7 +22,7 @@ function stateAt(link) {
   given.set('program', unpack(given.get('program')));
   openLink(engine, 'write-a-node', given.toString());
   engine.press('run');
-  return JSON.parse(engine.state());
+  return engine.state();
 }
 
 const app = emptyFolder();

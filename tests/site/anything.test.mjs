@@ -45,13 +45,13 @@ test('no address breaks a page', () => {
     const id = ids[below(ids.length)];
     const engine = engines[id];
     engine.start(1);
-    const names = JSON.parse(engine.controls()).flatMap((control) => [control.id, ...(control.options ?? [])]);
+    const names = engine.controls().flatMap((control) => [control.id, ...(control.options ?? [])]);
     const pieces = [...signs, ...signs, ...own, ...names];
     const query = Array.from({ length: below(40) }, () => pieces[below(pieces.length)]).join('');
     const parameters = new Parameters(`?${query}`);
     parameters.openIn(engine);
     for (const warning of parameters.warnings(sayWarning)) assert.ok(isSentence(warning), `${id}?${query}: ${warning}`);
-    JSON.parse(engine.state());
+    assert.ok(engine.state());
   }
 });
 

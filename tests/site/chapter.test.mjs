@@ -13,7 +13,7 @@ const [engines, open] = await Promise.all([newEngines(), sims()]);
 
 function storyOf(name) {
   openLink(engines[name], name, 'story=1');
-  return JSON.parse(engines[name].story());
+  return engines[name].story();
 }
 
 for (const { kind, sim } of blocks.filter((block) => block.sim?.task)) {
@@ -69,7 +69,7 @@ const CLAIMS = {
     const engine = engines['quorum-calculator'];
     openLink(engine, 'quorum-calculator', 'story=1');
     engine.loadTask('shrink');
-    const { n, w } = JSON.parse(engine.state());
+    const { n, w } = engine.state();
     assert.deepEqual([n, w], [5, 3]);
   },
   'a read that hears from more replicas is sure to find it'() {

@@ -17,7 +17,7 @@ const [engines, { readGuide }, { stepMigrator }, { isSatisfied }] = await Promis
 ]);
 
 let engine; // of the sim that was opened last
-const sim = { controls: () => JSON.parse(engine.controls()), state: () => JSON.parse(engine.state()) };
+const sim = { controls: () => engine.controls(), state: () => engine.state() };
 const STEP = JSON.parse('{"text": "a", "do": "b", "then": "c", "play": [["advance", 1]]}');
 
 /** Opens a guide. Each step has only the members that matter to its test. */

@@ -94,7 +94,7 @@ test('the solution of every puzzle in 0.8.0 is solved, and none is without its m
 function writtenToday(url) {
   const quorum = engines['quorum-calculator'];
   openLink(quorum, 'quorum-calculator', url.split('#')[1]);
-  const query = JSON.parse(quorum.link('moment')).query.replace(/(?<=link-version=)[^&]*/, engine.version());
+  const query = quorum.linkQuery('moment').replace(/(?<=link-version=)[^&]*/, engine.version());
   return `${url.split('#')[0]}#play=1&${query}&play=1`;
 }
 
@@ -220,7 +220,6 @@ test('a sim recognizes a replay link that is cut short, and no whole link', () =
   for (const { id, puzzles } of lessons) {
     const engine = engines[id];
     openLink(engine, id, `task=${puzzles[0].id}`);
-    for (const what of ['settings', 'moment'])
-      assert.ok(!isCutShort(JSON.parse(engine.link(what)).query), engine.link(what));
+    for (const what of ['settings', 'moment']) assert.ok(!isCutShort(engine.linkQuery(what)), engine.linkQuery(what));
   }
 });

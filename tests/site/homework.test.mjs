@@ -25,13 +25,13 @@ for (const sim of simIds) {
       for (const viewing of [`${task}`, `${task}, watched again`]) {
         player.goTo(0);
         // A program's run starts with the program already in place.
-        if (!link.includes('program=')) assert.equal(engine.state(), start, viewing);
+        if (!link.includes('program=')) assert.deepEqual(engine.state(), start, viewing);
         assert.equal(storyOf(engine).screen, 'challenge', viewing);
         let seconds = 0;
         for (; !player.isOver; seconds += 0.25) {
           assert.ok(seconds < 90, `${viewing} takes too long`);
           if (!player.tick(0.25)) continue;
-          const made = /&do=([^&]*)/.exec(engine.link('moment'))?.[1].split(',').length ?? 0;
+          const made = /&do=([^&]*)/.exec(engine.linkQuery('moment'))?.[1].split(',').length ?? 0;
           assert.equal(made, setup + player.made, viewing);
           assert.notEqual(storyOf(engine).screen, 'away', viewing);
         }
@@ -51,10 +51,10 @@ for (const sim of simIds) {
       for (const { id, value, wait } of moves) {
         engine.advance(wait);
         if (storyOf(engine).screen === 'result') break;
-        const page = JSON.parse(engine.page());
-        const control = JSON.parse(engine.controls()).find((each) => each.id === id);
+        const page = engine.page();
+        const control = engine.controls().find((each) => each.id === id);
         assert.ok(control.label && textView.controlsOf(page)(control), `${task} needs ${id}`);
-        assert.equal(value === undefined ? engine.press(id) : engine.set(id, value), '', task);
+        assert.doesNotThrow(() => (value === undefined ? engine.press(id) : engine.set(id, value)), task);
       }
       if (canAttack) engine.actInTask('attack');
       engine.advance(LONG_ENOUGH);

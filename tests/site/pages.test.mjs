@@ -133,7 +133,7 @@ test('each link in a storyboard opens its sim at the result of that step', async
   for (const { sim, id, link, result } of steps) {
     assert.ok(`${readIn(sim)('answers.html')}`.includes(`main.html${escapeHtml(link)}"`), `${sim}: ${id}`);
     openLink(engines[sim], sim, link);
-    assert.equal(JSON.parse(engines[sim].story()).sentence, result, `${sim}: ${id}`);
+    assert.equal(engines[sim].story().sentence, result, `${sim}: ${id}`);
   }
 });
 

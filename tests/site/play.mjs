@@ -28,28 +28,25 @@ export const newEngines = () => loadEngines(MODULES, simIds);
 
 export async function sims() {
   const engines = await newEngines();
-  const act = (refusal) => {
-    if (refusal) throw new Error(JSON.parse(refusal).reason);
-  };
   return (id, query = '') => {
     const engine = engines[id];
     openLink(engine, id, query);
     return {
-      press: (control) => act(engine.press(control)),
-      set: (control, value) => act(engine.set(control, value)),
-      advance: (seconds) => act(engine.advance(seconds)),
+      press: (control) => engine.press(control),
+      set: (control, value) => engine.set(control, value),
+      advance: (seconds) => engine.advance(seconds),
       /** Lets seconds of the wall clock pass: if the sim waits for a person, nothing happens. */
       wait: (seconds) => {
-        while (engine.findMore()); // a page searches between its frames
+        while (engine.continueWork()); // a page searches between its frames
         engine.passTime(seconds);
       },
       get now() {
         return engine.now();
       },
-      state: () => JSON.parse(engine.state()),
-      describe: () => `${engine.describe()} ${engine.explored()}`,
-      page: () => JSON.parse(engine.page()),
-      controls: () => JSON.parse(engine.controls()),
+      state: () => engine.state(),
+      describe: () => `${engine.describe()} ${engine.experimentResults()}`,
+      page: () => engine.page(),
+      controls: () => engine.controls(),
     };
   };
 }

@@ -24,12 +24,12 @@ for (const file of files) {
     for (const link of readFileSync(file, 'utf8').trim().split('\n')) {
       const stored = new URLSearchParams(link);
       stored.set('program', unpack(stored.get('program')));
-      const warnings = JSON.parse(engine.openLink(stored.toString().replaceAll('+', '%20')));
+      const warnings = engine.openLink(stored.toString().replaceAll('+', '%20'));
       assert.equal(warnings.length, usedRetiredRules(stored) ? 1 : 0, `${link}: ${warnings}`);
-      assert.equal(engine.press('run'), '');
-      while (engine.findMore()); // the page computes a long run in slices
-      assert.notEqual(JSON.parse(engine.state()).verdict.kind, 'internal-error', link);
-      const shared = new URLSearchParams(JSON.parse(engine.link('moment')).query);
+      engine.press('run');
+      while (engine.continueWork()); // the page computes a long run in slices
+      assert.notEqual(engine.state().verdict.kind, 'internal-error', link);
+      const shared = new URLSearchParams(engine.linkQuery('moment'));
       for (const name of INPUTS.filter((each) => stored.has(each))) assert.equal(shared.get(name), stored.get(name), `${name} in ${link}`);
     }
   });

@@ -15,9 +15,10 @@ const ALL_FAULTS = 'lose=true&cut=true&restart=true';
 /** The state after pressing Run or Find. */
 function judged(challenge, program, query = '', button = 'run') {
   openLink(engine, 'write-a-node', `challenge=${challenge}&${query}`);
-  assert.equal(engine.setProgram(program) + engine.press(button), '');
-  while (engine.findMore());
-  return JSON.parse(engine.state());
+  engine.setProgram(program);
+  engine.press(button);
+  while (engine.continueWork());
+  return engine.state();
 }
 
 /** The distinct kinds of verdict over a range of seeds, sorted. */
@@ -91,15 +92,16 @@ test("only the learner's own program wins the story's challenge", () => {
   for (const [program, isWon] of [['solution', false], [applyPiece(example('counter', 'start'), 'counter', 'repeat'), true]]) {
     openLink(engine, 'write-a-node', 'seed=7');
     engine.loadTask('challenge');
-    assert.equal(engine.setProgram(program) + engine.press('find'), '');
-    while (engine.findMore());
-    assert.deepEqual([JSON.parse(engine.state()).status, JSON.parse(engine.story()).screen === 'result'], ['passed', isWon]);
+    engine.setProgram(program);
+    engine.press('find');
+    while (engine.continueWork());
+    assert.deepEqual([engine.state().status, engine.story().screen === 'result'], ['passed', isWon]);
   }
 });
 
 test('the trace lists a heal before the partition that replaces it', () => {
   judged('echo', 'solution', 'schedule=t900.100_P100.400.0.1_P400.800.0.2');
-  const faults = JSON.parse(engine.trace()).events.filter(({ kind }) => kind === 'fault' || kind === 'recovery');
+  const faults = engine.trace().events.filter(({ kind }) => kind === 'fault' || kind === 'recovery');
   assert.deepEqual(faults.map(({ kind }) => kind), ['fault', 'recovery', 'fault', 'recovery']);
 });
 

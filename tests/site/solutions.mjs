@@ -5,8 +5,8 @@ import { openLink } from '../../web/generator/engine/engine.mjs';
 /** Longer than any solution or attack, in simulated seconds. */
 export const LONG_ENOUGH = 200;
 
-export const storyOf = (engine) => JSON.parse(engine.story());
-export const commandsOf = (engine) => JSON.parse(engine.history()).filter(({ kind }) => kind === 'command');
+export const storyOf = (engine) => engine.story();
+export const commandsOf = (engine) => engine.history().filter(({ kind }) => kind === 'command');
 
 /** Opens a task afresh, and answers its prediction. Returns whether it has one. */
 export function beginTask(engine, sim, task) {
@@ -25,7 +25,7 @@ export function solutionsOf(engine, sim) {
   const { steps, puzzles } = storyOf(engine);
   return [...steps, ...puzzles].map(({ id: task }, i) => {
     const asks = beginTask(engine, sim, task);
-    const [{ screen, canAttack }, { locked }] = [storyOf(engine), JSON.parse(engine.page())];
+    const [{ screen, canAttack }, { locked }] = [storyOf(engine), engine.page()];
     const [before, start] = [commandsOf(engine).length, engine.now()];
     engine.actInTask('solution');
     for (let time = 0; time < LONG_ENOUGH && storyOf(engine).screen !== 'result'; ++time) engine.advance(1);
@@ -35,6 +35,6 @@ export function solutionsOf(engine, sim) {
       .map(({ id, value, at }, j) => ({ id, value, wait: at - (commands[j - 1]?.at ?? start) }));
     // In a story without puzzles, the challenge in the last step counts as one.
     const isPuzzle = i >= steps.length - (puzzles.length ? 0 : 1);
-    return { task, asks, isPuzzle, canAttack, moves, link: JSON.parse(engine.link('moment')).query };
+    return { task, asks, isPuzzle, canAttack, moves, link: engine.linkQuery('moment') };
   });
 }

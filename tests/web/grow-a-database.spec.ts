@@ -60,7 +60,7 @@ test('a long link shows its progress, and Stop leaves a sim that can be played',
   const moves = [...Array(7).fill('grow@0'), ...Array.from({ length: 390 }, (_, i) => `toggle-index@${3 * i}`)];
   await page.goto(`/sims/grow-a-database/main.html#by-itself=false&seed=1&do=${moves}`);
   await expect(page.getByRole('progressbar', { name: warnings.link_progress })).toBeVisible();
-  await button(page, warnings.link_stop).click();
+  await button(page, warnings.work_stop).click();
   await untilReady(page);
   await expect(page.locator('.notice')).toContainText(warnings.link_stopped);
   const made = await commands(page);

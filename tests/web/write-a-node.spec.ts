@@ -46,6 +46,38 @@ test.beforeEach(({ page }) => {
 });
 test.afterEach(() => expect(pageErrors).toEqual([]));
 
+test('no pass stands beside an edited program, and a failure says that it is older', async ({ page }) => {
+  const outdated = page.getByText(editorTexts.beforeYourEdit);
+  await open(page, '?challenge=echo');
+  await button(page, texts.find).click();
+  await expect.poll(async () => (await state(page)).solved, SEARCH).not.toBeNull();
+  await typeAtEnd(page, ' ');
+  expect(await state(page)).toMatchObject({ solved: null, verdict: null });
+
+  await typeAtEnd(page, '}');
+  await button(page, texts.run).click();
+  expect(await verdict(page)).toMatchObject({ ok: false });
+  await expect(outdated).toBeHidden();
+  await typeAtEnd(page, ' ');
+  await expect(outdated).toBeVisible();
+  await page.keyboard.press('Backspace');
+  await expect(outdated).toBeHidden();
+});
+
+test('an edit and Stop each end a search and say so, and a script’s pause() doesn’t', async ({ page }) => {
+  await open(page, '?challenge=raft&program=solution');
+  await button(page, texts.find).click();
+  await page.evaluate(() => microsim.pause());
+  expect(await state(page)).toMatchObject({ running: true });
+  await button(page, editorTexts.stop).click();
+  await expect(page.getByText(editorTexts.searchStopped)).toBeVisible();
+
+  await button(page, texts.find).click();
+  await typeAtEnd(page, ' ');
+  expect(await state(page)).toMatchObject({ running: false, solved: null });
+  await expect(page.getByText(editorTexts.stoppedByEdit)).toBeVisible();
+});
+
 test('the starter program passes a run, a search breaks it, and the hint’s change solves it', async ({ page }) => {
   test.slow();
   await open(page);

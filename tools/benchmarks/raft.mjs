@@ -24,19 +24,19 @@ const programs = { ...CORRECT_RAFTS, ...FAULTY_RAFTS };
  */
 function measure(program, seed) {
   openLink(engine, 'write-a-node', `challenge=raft&seeds=1&seed=${seed}`);
-  const refusal = engine.setProgram(program) || engine.press('find');
-  if (refusal) throw new Error(refusal);
+  engine.setProgram(program);
+  engine.press('find');
   const start = process.cpuUsage();
   const seconds = () => {
     const { user, system } = process.cpuUsage(start);
     return (user + system) / 1e6;
   };
   let secondsToFind;
-  while (engine.findMore()) {
-    if (secondsToFind || !JSON.parse(engine.state()).search.found) continue;
+  while (engine.continueWork()) {
+    if (secondsToFind || !engine.state().search.found) continue;
     secondsToFind = seconds();
   }
-  const { status, search } = JSON.parse(engine.state());
+  const { status, search } = engine.state();
   const faults = search.needed.reduce((sum, { count }) => sum + count, 0);
   return { found: search.found || status === 'failed', runs: search.runs, secondsToFind: secondsToFind ?? seconds(), seconds: seconds(), faults };
 }

@@ -38,7 +38,7 @@ export const serializeEntries = (entries) => entries.map(([key, sentence]) => `$
  */
 export function errorExceptIn(ignoredKeys, engine, shared, own) {
   const entries = moduleEntries(shared, own);
-  const error = engine.useTexts(serializeEntries(entries.filter(([key]) => !ignoredKeys.includes(key))));
+  const problem = engine.useTexts(serializeEntries(entries.filter(([key]) => !ignoredKeys.includes(key))));
   engine.useTexts(serializeEntries(entries));
-  return error && JSON.parse(error).reason;
+  return problem;
 }

@@ -14,8 +14,6 @@ export interface ProgramEditor {
    * The engine's own advance() would finish it, which can block the page for minutes.
    */
   advanceSearch(seconds: number): boolean;
-  /** Computes the rest of a run that is going on in the background. A search goes on by itself. */
-  finishRun(): void;
   /** Encodes the program in a link's query, so that it survives email and chat. */
   encode(query: string): string;
 }

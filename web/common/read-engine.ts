@@ -3,10 +3,7 @@
 import type { Entry } from '../microsim';
 import type { Engine, StoryState, TaskState } from '../module/engine';
 
-export const storyOf = (engine: Engine) => JSON.parse(engine.story()) as StoryState | null;
-
-export const commandsOf = (engine: Engine): Entry[] =>
-  (JSON.parse(engine.history()) as Entry[]).filter(({ kind }) => kind === 'command');
+export const commandsOf = (engine: Engine): Entry[] => engine.history().filter(({ kind }) => kind === 'command');
 
 /** In a story without puzzles, the challenge in the last step counts as one. */
 export const puzzlesOf = ({ steps, puzzles }: StoryState): TaskState[] => (puzzles.length ? puzzles : steps.slice(-1));

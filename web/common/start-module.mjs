@@ -1,11 +1,13 @@
-// Starts a sim's WebAssembly module under Node.js, for the generator and the `copy` command.
+// Starts a sim's WebAssembly module under Node.js, for the generator and the `copy` and `judge` commands.
+
+import { connect } from '../module/connect.mjs';
 
 /** @typedef {import('../module/engine').Engine} Engine */
 
 /**
  * Runs Emscripten's script with stand-ins for a browser's globals, and returns its factory. It hides `process`, because a
  * build with assertions refuses to run if it detects Node.js.
- * @type {(script: string) => import('../module/engine').EngineFactory}
+ * @type {(script: string) => import('../module/engine').ModuleFactory}
  */
 function evaluateScript(script) {
   /** @type {Record<PropertyKey, unknown>} */
@@ -15,15 +17,19 @@ function evaluateScript(script) {
   return new Function(...Object.keys(globals), `${script}; return createMicroSims;`)(...Object.values(globals));
 }
 
-/** @type {(files: { wasm: Buffer<ArrayBuffer>, script: string, font: Buffer }) => Promise<Engine>} */
+/**
+ * A module that draws or measures needs the `font`.
+ * @type {(files: { wasm: Buffer<ArrayBuffer> | WebAssembly.Module, script: string, font?: Buffer }) => Promise<Engine>}
+ */
 export async function startModule({ wasm, script, font }) {
-  const module = await WebAssembly.compile(wasm);
-  const engine = await evaluateScript(script)({
+  const compiled = wasm instanceof WebAssembly.Module ? wasm : await WebAssembly.compile(wasm);
+  const module = await evaluateScript(script)({
     instantiateWasm: (imports, done) => {
-      WebAssembly.instantiate(module, imports).then(done);
+      WebAssembly.instantiate(compiled, imports).then(done);
       return {};
     },
   });
-  engine.setFont(font);
+  const engine = connect(module);
+  if (font) engine.setFont(font);
   return engine;
 }

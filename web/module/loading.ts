@@ -4,12 +4,13 @@ import { fetchSync } from '../common/fetch-sync';
 import { inlinedFile } from '../common/inlined';
 import { missingFile } from '../common/missing-file';
 import { LoadingError } from './diagnosis';
-import type { Engine, EngineFactory } from './engine';
+import { connect } from './connect.mjs';
+import type { Engine, ModuleFactory } from './engine';
 import { meta } from './meta';
 import { downloadFont, downloadModule, fetchFont, fetchModule, fontUrl } from './module';
 
 /** Defined by Emscripten's script, which the page loads before this one. */
-declare const createMicroSims: EngineFactory<{ onChanged?: () => void; surface?: () => Surface }>;
+declare const createMicroSims: ModuleFactory<{ onChanged?: () => void; surface?: () => Surface }>;
 
 /** What the module draws on. */
 export interface Surface {
@@ -17,7 +18,7 @@ export interface Surface {
   paint(pane: number, picture: ImageData, changed: Int32Array): void;
   /** Width and height in CSS pixels, then the device pixel ratio. The size is zero if the pane is hidden. */
   sizeOf(pane: number): readonly number[];
-  /** Called when Engine.pointed() has changed. */
+  /** Called when Engine.hoverTarget() has changed. */
   pointed(): void;
   /** Draws a glyph that the module's font lacks. Without this callback, such glyphs appear as boxes. */
   letter?: DrawGlyph;
@@ -54,7 +55,9 @@ function instantiate(module: WebAssembly.Module, onChanged: () => void, surface:
         WebAssembly.instantiate(module, imports).then(done).catch(reject);
         return {};
       },
-    }).then(resolve, reject);
+    })
+      .then(connect)
+      .then(resolve, reject);
   });
 }
 
@@ -92,8 +95,9 @@ export function loadOtherEngine(pageUrl: URL, use: (engine: Engine, page: Docume
       return instance.exports;
     },
     onRuntimeInitialized() {
-      this.setFont(font);
-      use(this, page);
+      const engine = connect(this);
+      engine.setFont(font);
+      use(engine, page);
     },
   });
   return true;

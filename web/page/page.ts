@@ -3,7 +3,7 @@
 //   show the HTML ──► load the module ──► open the URL ──► draw ──► make the HTML interactive ──► ready
 //
 // The engine draws the scene. Everything else is HTML: the title, the first sentence and the controls are in the
-// HTML file, and around.ts builds the rest.
+// HTML file, and controller.ts builds the rest.
 
 import { reloadOnQueryChange, pageQuery } from '../common/url';
 import { MicroSimApi } from './api/microsim-api';
@@ -12,7 +12,7 @@ import { requireElement } from '../common/element';
 import { locale } from '../common/language';
 import { restartOnErasure } from '../common/restart';
 import { shareWork } from '../common/share-work';
-import type { Engine } from '../module/engine';
+import type { Engine, ProgramEngine } from '../module/engine';
 import { reportHeight } from './api/height';
 import { keepLinksOutOfHistory, waitForHostOffer, postToHost } from '../common/host-page';
 import { forwardKeysToHost } from './api/keys';
@@ -25,7 +25,6 @@ import { noticeMissingFiles, showFailure } from './failure';
 import { listenToHost, notifyWatcher } from './api/messages';
 import { meta, instanceName } from '../module/meta';
 import { showNotice } from './notice';
-import { openUrl } from './api/opening';
 import { Parameters } from './api/parameters';
 import { simSummary } from './lesson';
 import { showTranslationProblems } from './translation-problems';
@@ -35,10 +34,11 @@ import { Screen } from '../screen/screen';
 import { trackVisibility, trackPreferences, startTextOnlyClock, applyTheme } from '../screen/environment';
 import type { Workbench } from '../node/editor/workbench';
 import { showWarnings } from './api/warnings';
-import { PageUi } from './around';
+import { PageController } from './controller';
 import { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
 import { addStyles } from './styles';
 import { loadTypeface } from './typeface';
+import { WorkRunner } from './work';
 
 /** False in the offline pages of sims without an editor, so that the bundler leaves it out. */
 declare const MAY_EDIT: boolean;
@@ -98,7 +98,8 @@ async function startSim(): Promise<void> {
   const hasEnglishScene = !screen.unavailable && !screen.canSpell(locale());
   if (hasEnglishScene) await translateStoryOnly(engine);
   const wasTranslationRejected = !hasEnglishScene && translate(engine);
-  await openUrl(parameters, engine, workbench);
+  const work = new WorkRunner(engine);
+  await openUrl(engine, work, workbench);
   api.attach(engine, () => onCommand());
 
   if (screen.unavailable) startTextOnly(engine, screen.unavailable);
@@ -109,7 +110,8 @@ async function startSim(): Promise<void> {
   noticeMissingFiles();
 
   workbench?.open(api, pageQuery(), () => onCommand());
-  const ui = new PageUi(api, engine, screen, parameters, simSummary(), () => onCommand());
+  if (workbench) work.isShownBySim = () => workbench.isWorking;
+  const ui = new PageController(api, engine, work, screen, parameters, simSummary(), () => onCommand());
   closeMenu = () => engine.closeMenu();
   preparePrinting(engine);
   const isGuided = root.classList.contains('guided');
@@ -117,7 +119,7 @@ async function startSim(): Promise<void> {
   ui.isNarratorLoading = playsScenario;
   if (!isGuided) await ui.keepProgress();
   ui.start();
-  keepUpToDate(engine, ui, workbench, typeface);
+  keepUpToDate(engine, ui, work, workbench, typeface);
   clearRetryState();
 
   if (isGuided) void startGuide(engine, ui);
@@ -127,10 +129,18 @@ async function startSim(): Promise<void> {
   postToHost({ type: 'microsim-ready', id: api.id });
 }
 
+async function openUrl(engine: Engine, work: WorkRunner, workbench: Workbench | undefined): Promise<void> {
+  let isWhole = true;
+  work.onStop = () => (isWhole = false);
+  parameters.beginOpening(engine, true, workbench);
+  await work.resume('link_progress');
+  parameters.finishOpening(engine, isWhole);
+}
+
 /** Only Write a Node has one. Its script downloads along with the module. */
 async function loadWorkbench(engine: Promise<Engine>): Promise<Workbench | undefined> {
   if (MAY_EDIT && document.querySelector('.workbench'))
-    return (await import('../node/editor/workbench')).loadWorkbench(await engine);
+    return (await import('../node/editor/workbench')).loadWorkbench((await engine) as ProgramEngine);
   return undefined;
 }
 
@@ -159,7 +169,13 @@ function preparePrinting(engine: Engine): void {
 }
 
 /** Updates the HTML after every change, and resolves `microsim.ready` once the page has its final look. */
-function keepUpToDate(engine: Engine, ui: PageUi, workbench: Workbench | undefined, typeface: Promise<void>): void {
+function keepUpToDate(
+  engine: Engine,
+  ui: PageController,
+  work: WorkRunner,
+  workbench: Workbench | undefined,
+  typeface: Promise<void>,
+): void {
   let isTypeset = false;
   let isReady = false;
   // The controls and the typeface may resize the scene, whose parts reach their new places only in the next frame.
@@ -179,21 +195,27 @@ function keepUpToDate(engine: Engine, ui: PageUi, workbench: Workbench | undefin
   // The engine doesn't call onSimChanged for commands that the page sent, so each change triggers either onSimChanged
   // or onCommand, never both.
   const updateSoon = throttle(UPDATE_INTERVAL_MS, update);
+  work.onChange = () => {
+    ui.invalidate(true);
+    updateSoon();
+  };
   onSimChanged = () => {
+    void work.resume();
     ui.invalidate();
     updateSoon();
   };
   onCommand = () => {
-    ui.invalidate(true);
-    updateSoon();
+    void work.resume();
+    work.onChange();
   };
+  void work.resume(); // a command from before the sim was running may have left some
   void typeface.then(() => {
     isTypeset = true;
     update();
   });
 }
 
-async function startGuide(engine: Engine, ui: PageUi): Promise<void> {
+async function startGuide(engine: Engine, ui: PageController): Promise<void> {
   const { openGuide } = await import('./guide/guide');
   ui.narrator = await openGuide(api, engine, ui.column, ownGuide, () => giveBackPage(engine));
   root.classList.toggle('guided', !!ui.narrator);
@@ -206,7 +228,7 @@ function giveBackPage(engine: Engine): void {
   if (!parameters.only) engine.pinStory(true);
 }
 
-async function startScenario(engine: Engine, ui: PageUi): Promise<void> {
+async function startScenario(engine: Engine, ui: PageController): Promise<void> {
   engine.holdAt(0); // until the first caption is on screen
   try {
     const { narrateScenario } = await import('./guide/scenario');

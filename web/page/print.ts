@@ -1,9 +1,10 @@
 // Renders the sim for printing or saving, at twice the resolution and without controls.
 
+import { attempt } from '../common/attempt.mjs';
 import { repairedQuery } from '../common/url';
 import { element, requireElement } from '../common/element';
 import type { PrintRequest } from '../common/print-request';
-import type { Engine, Page } from '../module/engine';
+import type { Engine } from '../module/engine';
 import { loadOtherEngine } from '../module/loading';
 import { meta } from '../module/meta';
 import { language } from '../common/language';
@@ -36,28 +37,28 @@ const renderForPaper = (engine: Engine): HTMLElement =>
   asWorksheet(engine, render(engine, PAPER_WIDTH, false), PIXEL_RATIO);
 
 function isUntouchedFigure(engine: Engine): boolean {
-  const { isSpecified, view, touched } = JSON.parse(engine.page()) as Page;
+  const { isSpecified, view, touched } = engine.page();
   return isSpecified && view === 'simulation' && !touched;
 }
 
 /** Renders a sim for paper in a session of its own, which leaves the reader's run alone. */
 function renderAside(engine: Engine, sim: string, parameters: Parameters): HTMLElement {
-  engine.visit(parameters.seed);
+  engine.beginScratchSession(parameters.seed);
   parameters.openIn(engine);
   if (isUntouchedFigure(engine)) {
     for (const id of TELLING_PRESSES[sim] ?? []) {
-      engine.press(id); // does nothing if the author's settings disable the button
+      attempt(() => engine.press(id)); // the author's settings may disable the button
       engine.advance(SECONDS_PER_PRESS);
     }
   }
   const picture = renderForPaper(engine);
-  engine.comeBack();
+  engine.endScratchSession();
   return picture;
 }
 
 function renderOwnSim(engine: Engine): HTMLElement {
   if (!isUntouchedFigure(engine)) return renderForPaper(engine);
-  const { query } = JSON.parse(engine.link('settings')) as { query: string };
+  const query = engine.linkQuery('settings');
   return renderAside(engine, meta('microsim'), new Parameters(query));
 }
 

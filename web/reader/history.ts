@@ -8,16 +8,6 @@ import { say } from './say';
 const MAX_ROWS = 200;
 const THROTTLE_MS = 250;
 
-/** The result of Engine.news(). */
-interface HistoryStatus {
-  /** The number of entries up to the current time. After rewinding, the others lie in the future. */
-  past: number;
-  /** Changes whenever the table needs updating. */
-  version: string;
-  /** A counter that increases whenever there is something new to announce. */
-  occasions: number;
-}
-
 /** A live history table, updated at most four times a second. */
 export class HistoryView {
   private readonly rows = element('tbody');
@@ -29,7 +19,7 @@ export class HistoryView {
   private timer = 0;
   private version = '';
 
-  /** `onAnnouncementCount` receives the announcement counter from Engine.news(). */
+  /** `onAnnouncementCount` receives the announcement counter from Engine.historyStatus(). */
   constructor(
     private readonly engine: Engine,
     private readonly onAnnouncementCount: (announcementCount: number) => void,
@@ -46,11 +36,11 @@ export class HistoryView {
   }
 
   private update(): void {
-    const { past, version, occasions: announcementCount } = historyStatus(this.engine);
-    this.onAnnouncementCount(announcementCount);
+    const { past, version, announcements } = this.engine.historyStatus();
+    this.onAnnouncementCount(announcements);
     if (version === this.version) return;
     this.version = version;
-    fillRows(this.rows, readHistory(this.engine), past);
+    fillRows(this.rows, this.engine.history(), past);
     setHidden(this.element, !this.rows.firstChild);
   }
 }
@@ -58,7 +48,7 @@ export class HistoryView {
 /** A static snapshot of the history table. */
 export function createHistoryTable(engine: Engine): HTMLTableElement {
   const rows = element('tbody');
-  fillRows(rows, readHistory(engine), historyStatus(engine).past);
+  fillRows(rows, engine.history(), engine.historyStatus().past);
   return createTable('', columns(), rows);
 }
 
@@ -75,8 +65,6 @@ export function createTable(caption: string, columns: string[], rows: HTMLTableS
 }
 
 const columns = () => [say('time'), say('what'), say('who')];
-const historyStatus = (engine: Engine) => JSON.parse(engine.news()) as HistoryStatus;
-const readHistory = (engine: Engine) => JSON.parse(engine.history()) as Entry[];
 
 /**
  * Updates the table to show the entries, of which the first `past` have already happened. It leaves unchanged rows in

@@ -48,7 +48,7 @@ export class ScreenReaderView {
     clearTimeout(this.timer);
     this.timer = 0;
     this.summary.update();
-    const text = this.engine.explored();
+    const text = this.engine.experimentResults();
     setHidden(this.experimentsText, text === '');
     setText(this.experimentsText, text);
   }

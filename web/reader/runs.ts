@@ -5,17 +5,9 @@ import type { Engine } from '../module/engine';
 import { createTable } from './history';
 import { say } from './say';
 
-/** A formatted metric from the engine. `law` is the value that theory predicts. */
-export interface FactText {
-  id: string;
-  label: string;
-  text: string;
-  law?: string;
-}
-
 /** A table with the metrics of both runs side by side. Undefined if there is no other run or there are no metrics. */
 export function createRunComparison(engine: Engine): HTMLElement | undefined {
-  const { now, other } = JSON.parse(engine.facts()) as { now: FactText[]; other?: FactText[] };
+  const { now, other } = engine.metrics();
   if (!other) return undefined;
   const ids = new Set([...now, ...other].map(({ id }) => id));
   const rows = [...ids].map((id) => {

@@ -3,17 +3,9 @@
 
 import { element, setHidden, setText } from '../common/element';
 import { syncChildren } from '../controls/kit/dom';
-import type { Engine } from '../module/engine';
+import type { Engine, Table } from '../module/engine';
 import { instanceName } from '../module/meta';
-import type { FactText } from './runs';
 import { say } from './say';
-
-interface Table {
-  caption: string;
-  headings: string[];
-  /** The first cell of each is its heading. */
-  rows: string[][];
-}
 
 export class Summary {
   private readonly list = element('ul', { id: 'words' });
@@ -37,7 +29,7 @@ export class Summary {
 
   /** Changes the elements in place, because a screen reader may be reading them. */
   update(): void {
-    const scene = JSON.parse(this.engine.summary()) as Table & { items: string[] };
+    const scene = this.engine.sceneSummary();
     const { caption, headings, rows } = scene.rows.length ? scene : this.metrics();
     const createCell = (column: number) => (column ? element('td') : element('th', { scope: 'row' }));
     syncChildren(this.list, scene.items, () => element('li'), setText);
@@ -53,7 +45,7 @@ export class Summary {
   }
 
   private metrics(): Table {
-    const { now } = JSON.parse(this.engine.facts()) as { now: FactText[] };
+    const { now } = this.engine.metrics();
     const columnCount = now.some(({ law }) => law) ? 3 : 2;
     return {
       caption: say('figures'),

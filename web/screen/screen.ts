@@ -64,7 +64,7 @@ export class Screen implements Surface {
   /** Starts drawing the scene, and keeps its size in sync with the window. */
   open(engine: Engine): void {
     this.engine = engine;
-    engine.openWindow();
+    engine.openCanvas();
     const resized = () => {
       this.scale = applyScale(this.urlScale);
       engine.resized();
@@ -97,7 +97,7 @@ export class Screen implements Surface {
     new ResizeObserver(measure).observe(canvas);
     canvas.addEventListener('pointerover', measure); // a change of zoom alone doesn't count as a resize
     forwardPointerEvents(canvas, (action, x, y) =>
-      this.engine.point(pane, action, x / this.viewportScaleOf(pane), y / this.viewportScaleOf(pane)),
+      this.engine.queuePointerEvent(pane, action, x / this.viewportScaleOf(pane), y / this.viewportScaleOf(pane)),
     );
   }
 

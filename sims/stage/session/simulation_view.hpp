@@ -45,7 +45,8 @@ class SimulationView {
   /// Whether the page has Undo, and its Reset button calls Session::clear_run() and leaves
   /// Session::reset() to Restore Defaults.
   bool keeps_settings_on_reset() const;
-  /// The model's button that Reset presses, or null if Reset starts a new run.
+  /// The model's button that Reset presses, or null if Reset starts a new run. Each press is a move, so
+  /// Reset starts a new run after all once the run has filled half of what a link can hold.
   const Control* clear_button() const;
   bool has_run_to_clear() const;
   /// Whether time has passed, or the learner has done more than choose settings.

@@ -94,12 +94,12 @@ bool Timeline::advance(Milliseconds time) {
       apply_next_command();
       continue;
     }
-    Milliseconds slice = std::min(time, checkpoint_interval_);
-    if (command_ahead) slice = std::min(slice, until - now());
-    const Milliseconds passed = model_->run(slice);
+    Milliseconds step = std::min(time, checkpoint_interval_);
+    if (command_ahead) step = std::min(step, until - now());
+    const Milliseconds passed = model_->run(step);
     time -= passed;
     checkpoint_if_due();
-    finished = !command_ahead && passed < slice;
+    finished = !command_ahead && passed < step;
     // A run that came from a link may end with idle time.
     if (finished) model_->wait(std::max<Milliseconds>(0ms, until - now()));
   }

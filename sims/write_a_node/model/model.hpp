@@ -73,8 +73,8 @@ class WriteANode : public ModelOf<WriteANode> {
 
   /// The color of the messages of this type between nodes.
   MarkKind color_of(std::string_view type) const;
-  /// The run as JSON for the page's Trace tab.
-  std::string trace() const;
+  /// The run for the page's Trace tab.
+  Json trace() const;
 
   Milliseconds busy_for() const override;
   double time_scale() const override;

@@ -163,9 +163,12 @@ std::vector<TraceEntry> entries_of(const RecordedRun& recorded, std::size_t& omi
 
 }  // namespace
 
-std::string WriteANode::trace() const {
-  if (!recorded_ || search()) return "null";
+Json WriteANode::trace() const {
   Json json;
+  if (!recorded_ || search()) {
+    json.null();
+    return json;
+  }
   json.object([&] {
     json.member("nodes", recorded_->run.settings.nodes);
     json.member("originMs", origin_.count());
@@ -190,7 +193,7 @@ std::string WriteANode::trace() const {
                  [&](const TraceEntry& entry) { write_entry(json, *this, entry); });
     json.member("omitted", omitted);
   });
-  return json.text();
+  return json;
 }
 
 }  // namespace microsims::write_a_node_sim

@@ -30,10 +30,11 @@ const [engine, { packProgramIn }] = await Promise.all([loadEngine('build/web', '
  */
 function linkAfterRun(settings, program, fraction) {
   openLink(engine, SIM, settings);
-  const error = engine.setProgram(program) || engine.press('run') || engine.advance(60);
-  if (error) throw new Error(`${settings}: ${error}`);
+  engine.setProgram(program);
+  engine.press('run');
+  engine.advance(60);
   if (fraction < 1) engine.seek(Math.round(1000 * fraction * engine.end()) / 1000);
-  const { query } = JSON.parse(engine.link('moment'));
+  const query = engine.linkQuery('moment');
   return `?${packProgramIn(query)}`;
 }
 

@@ -1,9 +1,10 @@
-// Plays each sim at random with its largest settings, in every view, and finds the longest tasks of the page's main
-// thread. A task's length is its CPU time, which a busy machine hardly changes.
+// Finds the longest tasks of each sim's main thread. A task's length is its CPU time, which a busy machine hardly changes.
+// The sim is played at random in every view, and then every control is used after the longest run that a link holds.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
+import { makeLongestLink, useEveryControl } from './long-run.mjs';
 import { servePlain } from './sites.mjs';
 
 /** @typedef {{ name: string, ph: string, pid: number, tid: number, ts: number, dur: number, tdur?: number }} TraceEvent */
@@ -12,8 +13,8 @@ const LIMIT_MS = 200;
 const MARK = 'action: ';
 
 /**
- * Runs in the page. Each action is a task of its own, and leaves a mark in the trace. Returns a link to the run.
- * @type {(options: { seconds: number, seed: number, mark: string }) => Promise<string>}
+ * Runs in the page. Each action is a task of its own, and leaves a mark in the trace.
+ * @type {(options: { seconds: number, seed: number, mark: string }) => Promise<void>}
  */
 async function play({ seconds, seed, mark }) {
   /** @type {<Item>(list: Item[]) => Item} */
@@ -59,15 +60,12 @@ async function play({ seconds, seed, mark }) {
     else await set(id, value === max ? (id === 'time' ? min : max - step) : max);
   }
   // Time passes in short stretches, because microsim.advance() doesn't yield, and no control calls it.
-  // It would also do at once what Write a Node is doing in the background.
-  const isComputing = () => microsim.id === 'write-a-node' && microsim.state().running;
-  const wait = () => act('0.5 s pass', () => isComputing() || microsim.advance(0.5));
+  // It would also go on with Write a Node's search.
+  const wait = () => act('0.5 s pass', () => microsim.state().running || microsim.advance(0.5));
 
   await maximize();
   for (const end = performance.now() + 1000 * seconds; performance.now() < end; )
     await pick([useControl, useControl, useControl, useControl, () => clickAny('.scene button'), wait, maximize])();
-  let link = '';
-  await act('Share', () => (link = microsim.link('moment')));
 
   for (const question of microsim.controls().find(({ id }) => id === 'question')?.options ?? []) {
     view = `Experiments, ${question}`;
@@ -84,7 +82,6 @@ async function play({ seconds, seed, mark }) {
     for (const selector of ['.scene button', '.scene button', '[data-story-action]', '[data-story-action]'])
       await clickAny(selector);
   }
-  return link;
 }
 
 /**
@@ -111,14 +108,16 @@ async function tracePlay(browser, page, seconds, seed) {
     await tab.goto(url);
     await tab.evaluate(() => microsim.ready);
   }
+  await open(`${page}?story=0`);
+  const link = await tab.evaluate(makeLongestLink, seed);
+  await tab.goto('about:blank');
   await browser.startTracing(tab, { categories: ['disabled-by-default-devtools.timeline', 'blink.user_timing'] });
   await open(`${page}?story=0`);
-  const link = await tab.evaluate(play, { seconds, seed, mark: MARK });
-  if (link) {
-    await tab.addInitScript((mark) => performance.mark(`${mark}Opening the run's link`), MARK);
-    await tab.goto('about:blank');
-    await open(link);
-  }
+  await tab.evaluate(play, { seconds, seed, mark: MARK });
+  await tab.addInitScript((mark) => performance.mark(`${mark}Opening the longest link`), MARK);
+  await tab.goto('about:blank');
+  await open(link);
+  await tab.evaluate(useEveryControl, { seconds, mark: MARK });
   const { traceEvents } = JSON.parse(String(await browser.stopTracing()));
   await tab.close();
   return traceEvents;

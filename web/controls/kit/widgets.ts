@@ -19,6 +19,8 @@ export interface Actions {
   skipUntilEnabled: Engine['skipUntilEnabled'];
   /** Runs any other command of the user's, and updates the page. */
   run(command: () => void): void;
+  /** Whether the last command is still being worked on, or waiting its turn. */
+  isWaiting(): boolean;
   /** Renders the page again. */
   refresh(): void;
   /** Shows the reason why a control is disabled, next to the element `beside`. */
@@ -47,7 +49,7 @@ class Widget {
         actions.explainUnavailable(why ?? say('unavailable', { control: label }), this.input);
       else if (value === undefined) actions.press(id);
       else actions.set(id, value);
-      this.showValue(); // reverts a value that the sim rejected
+      if (!actions.isWaiting()) this.showValue(); // reverts a value that the sim rejected
     });
     this.input.addEventListener('blur', () => (this.input.title = this.control.why ?? ''));
   }

@@ -2,7 +2,7 @@
 // commands.
 
 import { element, requireElement, setHidden, setText } from '../../common/element';
-import type { Engine, PointerTarget } from '../../module/engine';
+import type { Engine } from '../../module/engine';
 import type { Screen } from '../../screen/screen';
 import { createMessageMenu } from '../tabs/in-flight';
 import type { Actions } from '../kit/widgets';
@@ -146,7 +146,7 @@ export class Popups {
 
   /** Updates the cursor, the tooltip and the message menu to match what the pointer is over on a canvas. */
   private syncWithPointer(): void {
-    const { pane, rect, words, hand, message, refusal } = JSON.parse(this.engine.pointed()) as PointerTarget;
+    const { pane, rect, words, hand, message, refusal } = this.engine.hoverTarget();
     const text = this.isDismissed ? '' : words;
     this.screen.showHandCursor(hand ? pane : undefined);
     const anchor = this.screen.toViewport(pane, rect);

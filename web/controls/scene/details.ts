@@ -3,20 +3,12 @@
 // Controls in the scene get their tooltip as an ARIA description.
 
 import { element } from '../../common/element';
-import { Pane, type Engine } from '../../module/engine';
+import { Pane, type Engine, type Tooltip } from '../../module/engine';
 import { RESIZED, type Screen } from '../../screen/screen';
 import { say } from '../say';
 
-interface TooltipResult {
-  /** The number of hotspots in the pane. */
-  places: number;
-  rect: number[];
-  words: string;
-}
-
 /** Shows the tooltip for a control or for the hotspot at `index`. With neither, hides the tooltip. */
-const showTooltip = (engine: Engine, pane: number, control = '', index = -1) =>
-  JSON.parse(engine.look(pane, control, index)) as TooltipResult;
+const showTooltip = (engine: Engine, pane: number, control = '', index = -1) => engine.hitTest(pane, control, index);
 
 /** Creates the range input that steps through a pane's hotspots. */
 export function createTooltipNavigator(
@@ -31,16 +23,16 @@ export function createTooltipNavigator(
   let index = 0;
   /** Moves to the nearest hotspot with a tooltip, from `start` in the direction of `step`. Returns whether there is one. */
   const seek = (start: number, step: number) => {
-    let result: TooltipResult;
+    let result: Tooltip;
     do result = showTooltip(engine, pane, '', start);
-    while (!result.words && (start += step) >= 0 && start < result.places);
+    while (!result.words && (start += step) >= 0 && start < result.hotspots);
     if (result.words) {
       index = start;
       input.ariaValueText = result.words;
       hotspot.classList.remove('empty');
       screen.positionOver(hotspot, pane, result.rect);
     }
-    input.max = String(Math.max(0, result.places - 1));
+    input.max = String(Math.max(0, result.hotspots - 1));
     input.valueAsNumber = index;
     return !!result.words;
   };

@@ -2,9 +2,9 @@
 // that have no widget anywhere else.
 
 import { element, requireElement, setHidden, setText } from '../../common/element';
-import { commandsOf, storyOf } from '../../common/read-engine';
+import { commandsOf } from '../../common/read-engine';
 import type { Control } from '../../microsim';
-import type { Engine, Page } from '../../module/engine';
+import { type Engine, type Page, runsPrograms } from '../../module/engine';
 import { focusHeading } from '../kit/heading-focus';
 import { Row, type Actions } from '../kit/widgets';
 import { InFlightList } from '../tabs/in-flight';
@@ -59,19 +59,19 @@ export class TextView {
     if (Object.keys(locked).length)
       return ({ id, place }) => !(id in locked) && id !== 'explore' && place !== 'explore' && place !== 'timeline';
     // Write a Node's moves are made in its editor.
-    const needed = inTask && !this.engine.program() ? this.controlsInSolution() : [];
+    const needed = inTask && !runsPrograms(this.engine) ? this.controlsInSolution() : [];
     return ({ id, place }) => place === 'picture' || needed.includes(id);
   }
 
   /** A step locks nothing, so this plays its solution offscreen to see what it takes. */
   private controlsInSolution(): string[] {
     const { engine, solutions } = this;
-    const story = () => storyOf(engine)!;
+    const story = () => engine.story()!;
     const { steps, puzzles, current } = story();
     const { id } = [...steps, ...puzzles][current]!;
     if (!solutions.has(id)) {
-      engine.visit(1);
-      engine.openTask(id);
+      engine.beginScratchSession(1);
+      engine.goToTask(id);
       if (story().answers) engine.advanceStory(0);
       // A prediction without controls plays by itself.
       const start = story().screen === 'challenge' ? commandsOf(engine).length : Infinity;
@@ -79,7 +79,7 @@ export class TextView {
       while (story().screen === 'playing') engine.advance(1);
       const needed = commandsOf(engine).map((command) => command.id);
       solutions.set(id, needed.slice(start));
-      engine.comeBack();
+      engine.endScratchSession();
     }
     return solutions.get(id)!;
   }

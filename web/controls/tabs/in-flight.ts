@@ -9,6 +9,8 @@ import { say } from '../say';
 
 const MAX_ROWS = 100;
 
+const NONE = { messages: [] as Message[], count: 0 };
+
 const COMMANDS = ['drop', 'delay', 'duplicate'] as const;
 
 export class InFlightList {
@@ -21,7 +23,7 @@ export class InFlightList {
     this.summary,
     element('div', {}, this.list, this.omittedNote),
   );
-  private shownJson = '';
+  private shown = NONE;
 
   /** `fallbackFocus` returns the element to focus when the last message is removed. */
   constructor(
@@ -38,12 +40,10 @@ export class InFlightList {
   }
 
   show(isShown: boolean): void {
-    const currentJson = isShown ? this.engine.messages(MAX_ROWS) : '';
-    if (currentJson === this.shownJson) return;
-    this.shownJson = currentJson;
-    const { messages, count } = currentJson
-      ? (JSON.parse(currentJson) as { messages: Message[]; count: number })
-      : { messages: [], count: 0 };
+    const current = isShown ? this.engine.messagesInFlight(MAX_ROWS) : NONE;
+    if (current === this.shown) return;
+    this.shown = current;
+    const { messages, count } = current;
     this.preserveFocus(() => {
       const rows = new Map([...this.list.children].map((row) => [(row as HTMLElement).dataset.message, row]));
       const newRows = messages.map((message) =>

@@ -125,7 +125,7 @@ export class Timeline {
 
   private showMarks(): void {
     if (!this.trackLength || !this.page) return;
-    const state = (this.state = JSON.parse(this.engine.timeline()) as TimelineState);
+    const state = (this.state = this.engine.timeline());
     setText(this.timeLabel, state.time);
     setText(this.speedLabel, state.pace ?? '');
     const { min: from = 0, max: to = 0, value } = this.findControl('time')!;

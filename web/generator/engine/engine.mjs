@@ -36,7 +36,7 @@ export const loadEngines = async (buildFolder, ids) =>
 /** Opens a query in the sim, and throws an error that names `id` if it has a mistake. `story=0` also hides the story. */
 export function openLink(engine, id, query) {
   // URLSearchParams writes a space as "+".
-  const errors = JSON.parse(engine.openLink(query.replaceAll('+', '%20')));
+  const errors = engine.openLink(query.replaceAll('+', '%20'));
   if (errors.length) throw new Error(`${id}?${query}: ${errors.join('; ')}`);
   if (new URLSearchParams(query).get('story') === '0') engine.pinStory(false);
 }
@@ -51,8 +51,9 @@ export function openLink(engine, id, query) {
 export function expandLink(engine, id, link, { play = true } = {}) {
   openLink(engine, id, play ? link : link.replace(/(?<=[?&])(?:do|at)=[^&]*/g, 'do='));
   const nameOf = (parameter) => parameter.split('=')[0];
-  const settings = JSON.parse(engine.link('moment'))
-    .query.split(/&(?:do|at)=/)[0]
+  const settings = engine
+    .linkQuery('moment')
+    .split(/&(?:do|at)=/)[0]
     .split('&')
     .filter((parameter) => nameOf(parameter) !== 'task');
   const otherParameters = link

@@ -16,9 +16,6 @@ const MAX_TICKS = 2400; // ten minutes, far longer than any step
  * @typedef {{ id: string, title: string }} Goal
  */
 
-/** @type {(engine: Engine) => StoryState | null} */
-const storyState = (engine) => JSON.parse(engine.story());
-
 /**
  * Yields each step and puzzle of the story while the engine shows its result. Yields nothing if the sim has no story.
  * @type {(engine: Engine, id: string) => Generator<Step>}
@@ -36,7 +33,7 @@ export function* playStory(engine, id) {
       engine.advanceStory(-1);
       state = waitForPause(engine, name);
     }
-    const { query } = JSON.parse(engine.link('moment'));
+    const query = engine.linkQuery('moment');
     const result = state.sentence;
     const resultTerms = terms.filter((term) => result.includes(`[[${term}]]`));
     yield {
@@ -59,19 +56,19 @@ export function* playStory(engine, id) {
 /** @type {(engine: Engine, id: string) => Story | undefined} */
 export function readStory(engine, id) {
   const steps = [...playStory(engine, id)];
-  return steps.length ? { steps, recap: storyState(engine).recap, goals: goalsOf(engine, id) } : undefined;
+  return steps.length ? { steps, recap: engine.story().recap, goals: goalsOf(engine, id) } : undefined;
 }
 
 /** Only a figure has any. @type {(engine: Engine, id: string) => Goal[] | undefined} */
 function goalsOf(engine, id) {
   openLink(engine, id, '');
-  return JSON.parse(engine.page()).goals?.all.map((/** @type {Goal} */ { id, title }) => ({ id, title }));
+  return engine.page().goals?.all.map((/** @type {Goal} */ { id, title }) => ({ id, title }));
 }
 
 /** @type {(engine: Engine, id: string) => Pick<Step, 'id' | 'title' | 'terms' | 'isPuzzle' | 'isBonus'>[]} */
 function openStory(engine, id) {
   openLink(engine, id, 'story=1');
-  const { steps = [], puzzles = [] } = storyState(engine) ?? {};
+  const { steps = [], puzzles = [] } = engine.story() ?? {};
   return [...steps, ...puzzles].map((task, i) => ({ ...task, isPuzzle: i >= steps.length }));
 }
 
@@ -81,8 +78,8 @@ function openStory(engine, id) {
  */
 export function listStory(engine, id) {
   const steps = openStory(engine, id).map((step) => {
-    engine.openTask(step.id);
-    const { sentence, screen, question } = storyState(engine);
+    engine.goToTask(step.id);
+    const { sentence, screen, question } = engine.story();
     return { ...step, setup: sentence, task: screen === 'challenge' ? question : undefined };
   });
   return steps.length ? { steps, goals: goalsOf(engine, id) } : undefined;
@@ -91,9 +88,9 @@ export function listStory(engine, id) {
 /** Lets wall-clock time pass until the story waits for the reader. */
 function waitForPause(engine, stepName) {
   for (let tick = 0; tick < MAX_TICKS; ++tick) {
-    const state = storyState(engine);
+    const state = engine.story();
     if (state.screen !== 'playing') return state;
-    while (engine.findMore()); // a page does this between frames
+    while (engine.continueWork()); // a page does this between frames
     engine.passTime(TICK_SECONDS);
   }
   throw new Error(`${stepName} never ends`);

@@ -31,8 +31,8 @@ export const serializeFullTable = (id, tag) =>
  */
 export function useLanguage(engine, id, tag) {
   engine.start(1);
-  const error = engine.useTexts(serializeFullTable(id, tag));
-  if (error) throw new Error(`languages/${tag}, ${id}: ${JSON.parse(error).reason}`);
+  const problem = engine.useTexts(serializeFullTable(id, tag));
+  if (problem) throw new Error(`languages/${tag}, ${id}: ${problem}`);
 }
 
 /**

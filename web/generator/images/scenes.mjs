@@ -83,7 +83,8 @@ export const renderScene = (engine, shot, folder, { wide = true } = {}) =>
 export function renderScenario(engine, shot, folder) {
   const { sim, run, at } = shot;
   openLink(engine, sim, run.link);
-  engine.set('explore', false);
-  if (at !== undefined && engine.seek(at)) throw new Error(`The scenario "${run.id}" of ${sim} ends before ${at} s`);
+  if (engine.controls().some(({ id }) => id === 'explore')) engine.set('explore', false);
+  if (at > engine.end()) throw new Error(`The scenario "${run.id}" of ${sim} ends before ${at} s`);
+  if (at !== undefined) engine.seek(at);
   return renderScene(engine, shot, folder);
 }

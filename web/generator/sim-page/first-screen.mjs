@@ -44,9 +44,9 @@ function openingOf(engine, id, language, query) {
   useLanguage(engine, id, language);
   openLink(engine, id, query);
   /** @type {import('../../module/engine').Page} */
-  const page = JSON.parse(engine.page());
+  const page = engine.page();
   /** @type {import('../../module/engine').StoryState | null} */
-  const story = JSON.parse(engine.story());
+  const story = engine.story();
   const { early_step, ...strings } = pageStrings(language);
   const stop = (kind) => (task) => ({ id: task.id, title: task.title, kind, isDone: false, isCurrent: false });
   const stops = story

@@ -9,8 +9,7 @@ import { openLink } from '../engine/engine.mjs';
  */
 export function findLimits(engine, id) {
   /** @returns {import('../../microsim').Control[]} */
-  const sliders = () =>
-    JSON.parse(engine.controls()).filter((/** @type {{ kind: string }} */ { kind }) => kind === 'slider');
+  const sliders = () => engine.controls().filter((/** @type {{ kind: string }} */ { kind }) => kind === 'slider');
   openLink(engine, id, '');
   const initial = sliders().filter(({ place }) => place !== 'timeline');
   /** @type {Map<string, string>} */

@@ -69,7 +69,7 @@ function describeSim(engine, id, quick) {
     Object.assign(run, { short: run.link, link: expandLink(engine, id, run.link, { play: !quick }) });
   const limits = findLimits(engine, id);
   openLink(engine, id, '');
-  const controls = JSON.parse(engine.controls()).map(({ rect: _, ...control }) => ({
+  const controls = engine.controls().map(({ rect: _, ...control }) => ({
     ...control,
     limitedBy: limits.get(control.id),
   }));

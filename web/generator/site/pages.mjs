@@ -162,12 +162,13 @@ function withTasks(engine, sim, tag) {
 function translatedLabels(engine, sim, tag) {
   useLanguage(engine, sim.id, tag);
   openLink(engine, sim.id, '');
-  const translated = JSON.parse(engine.controls());
+  const translated = engine.controls();
   const controls = sim.controls.map((control) => {
     const { label, optionLabels } = translated.find(({ id }) => id === control.id);
     return { ...control, label, optionLabels };
   });
-  const experiments = JSON.parse(engine.page())
+  const experiments = engine
+    .page()
     .panes.filter((pane) => pane?.words)
     .map(({ id, words }) => ({ id, title: words }));
   return { controls, experiments };

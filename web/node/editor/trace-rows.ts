@@ -2,6 +2,7 @@
 
 import { attempt } from '../../common/attempt.mjs';
 import { element } from '../../common/element';
+import type { TraceEvent as EngineEvent } from '../../module/engine';
 import { displayText } from '../runtime/output';
 import { say } from '../words';
 
@@ -11,29 +12,7 @@ interface Change {
   value: string;
 }
 
-export interface TraceEvent {
-  atMs: number;
-  kind: 'message' | 'request' | 'reply' | 'fault' | 'recovery' | 'state' | 'output' | 'verdict';
-  /** The index of the node where it happened. For a message, that is the receiver. A service has none. */
-  node?: number;
-  /** A message's sender. */
-  from?: number;
-  /** Who is involved: "n1 → n2". */
-  who: string;
-  /** A message's type, and the name of its color. */
-  type?: string;
-  color?: string;
-  /** JSON for a message or a state, and otherwise words. */
-  text: string;
-  /** What became of a message, unless it simply arrived, or else what its error code means. */
-  note?: string;
-  lost?: boolean;
-  /** The place of an output line in the run's log. */
-  line?: number;
-  /** The message had no bearing on the failure. */
-  unrelated?: boolean;
-  /** The verdict rests on this event. */
-  blamed?: boolean;
+export interface TraceEvent extends EngineEvent {
   /** See withStateChanges(). */
   changes?: Change[];
 }

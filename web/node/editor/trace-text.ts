@@ -3,7 +3,7 @@
 
 import { displayText } from '../runtime/output';
 import { say } from '../words';
-import type { Trace } from './trace';
+import type { Trace } from '../../module/engine';
 import { bodyText, parse, withStateChanges, type TraceEvent } from './trace-rows';
 
 /** A run that couldn't be shrunk may have thousands of events. The last ones lead to the failure. */

@@ -1,28 +1,11 @@
 // The Trace and Output tabs: the verdict, and the run as a list of events that follows the timeline.
 
 import { element } from '../../common/element';
+import type { Trace, Variant } from '../../module/engine';
 import { MAX_LINES } from '../runtime/output';
 import { say } from '../words';
 import { button, paragraph } from './markup';
 import { foldedRow, MAX_LANES, rowOf, withStateChanges, type TraceEvent } from './trace-rows';
-
-/** A variant of the run that the learner can switch to. */
-export interface Variant {
-  label: string;
-  schedule: string;
-}
-
-/** What Engine.trace() returns once there is a run. */
-export interface Trace {
-  nodes: number;
-  /** Where the run starts on the timeline. */
-  originMs: number;
-  /** Null in the story, which explains its own runs. */
-  report: { passed: boolean; title: string; words: string; notes: string[]; variants: Variant[] } | null;
-  events: TraceEvent[];
-  /** How many messages were left out of a very long run. */
-  omitted: number;
-}
 
 interface Actions {
   seek(seconds: number): void;

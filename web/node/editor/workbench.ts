@@ -1,14 +1,14 @@
 // The editor of Write a Node, with its toolbar and help panels. No other page loads this script.
 //
 // The sim receives the program only when it needs it, not on every keystroke. Sending it restarts the run, which would
-// clear the verdict (whether the run passed, and why not) while the learner is still fixing the bug.
+// clear a failure while the learner is still fixing the bug.
 
 import { hasProgram } from '../../common/url';
 import { element, requireElement, setHidden, setText } from '../../common/element';
 import { LIVE } from '../../common/live';
 import { loadTable, createTranslator } from '../../common/words';
 import type { Control, MicroSim } from '../../microsim';
-import type { Engine, StoryState } from '../../module/engine';
+import type { ProgramEngine } from '../../module/engine';
 import type { ProgramEditor } from '../../common/program-editor';
 import { Drafts, type Change } from '../drafts/drafts';
 import { showDraftsDialog } from '../drafts/drafts-dialog';
@@ -24,7 +24,7 @@ import { Search } from './search';
 import { hasUnsavedData } from '../drafts/storage';
 import { saveTabState, specifiesProgram, stateToResume, type TabState } from '../drafts/tab-state';
 import { Tabs } from './tabs';
-import { TraceView, type Trace } from './trace';
+import { TraceView } from './trace';
 import { english, say } from '../words';
 
 type Sim = Pick<MicroSim, 'press' | 'set' | 'seek' | 'advance' | 'end'> & {
@@ -56,7 +56,7 @@ const SCRIPTED_PARAMS = /(^|&)(guide|fuzz)(=|&|$)/;
 const exerciseOf = ({ challenge, hunt }: State) =>
   challenge === 'raft' && hunt !== 'none' ? `${challenge}/${hunt}` : challenge;
 
-export async function loadWorkbench(engine: Engine): Promise<Workbench> {
+export async function loadWorkbench(engine: ProgramEngine): Promise<Workbench> {
   const translate = createTranslator('', english);
   await Promise.all([install(engine, loadInterpreterFile, translate), loadTable('editor')]);
   await new Promise((resolve) => setTimeout(resolve)); // Building the interpreter was enough for one task.
@@ -85,6 +85,7 @@ export class Workbench implements ProgramEditor {
   /** Stays true until the learner has looked at the drafts. */
   private hasDraftFromOtherTab = false;
   private readonly status = element('p', { className: 'status', ...LIVE });
+  private readonly outdatedLabel = element('p', { className: 'outdated', ...LIVE });
   private readonly saveWarning = element('p', { className: 'save-warning', role: 'alert' });
   private readonly undo = iconButton(say('undo'), 'undo', () => this.editor.undo());
   private readonly redo = iconButton(say('redo'), 'redo', () => this.editor.redo());
@@ -93,7 +94,12 @@ export class Workbench implements ProgramEditor {
   );
   private readonly draftsButton = button(say('drafts'), 'tool', () => this.showDrafts());
 
-  constructor(private readonly engine: Engine) {}
+  constructor(private readonly engine: ProgramEngine) {}
+
+  /** Whether a search or a long run is being computed. */
+  get isWorking(): boolean {
+    return this.state().running;
+  }
 
   /** Decodes the URL's `program` parameter. */
   readProgram(packed: string): { text: string; isOwn: boolean } | { error: string } {
@@ -116,7 +122,11 @@ export class Workbench implements ProgramEditor {
     const pressRun = () => sim.forUser(() => sim.press('run'));
     const run = () => this.tryCommand(pressRun);
     this.editor = new Editor(requireElement('.editor'), run, (change) => this.onEdit(change));
-    this.search = new Search(this.engine, onSimChanged);
+    this.search = new Search(this.engine, (wasSearching) => {
+      this.showStatus(say(wasSearching ? 'searchStopped' : 'runStopped'));
+      onSimChanged();
+    });
+    requireElement('.scene').append(this.outdatedLabel);
     this.nextChallenge = button(say('nextChallenge'), 'answer onward', () => {
       this.tryCommand(() => this.chooseExercise(sim, this.nextExercise()!));
       // This button is about to disappear.
@@ -175,7 +185,8 @@ export class Workbench implements ProgramEditor {
     requireElement('.page').dataset.challenge = state.challenge;
     const canGoOn = solved && this.nextExercise() && document.querySelector('[data-id=challenge]:not([hidden])');
     setHidden(this.nextChallenge, !canGoOn);
-    const line = (this.editor.text === this.engine.program() && verdict?.line) || 0;
+    this.markIfOutdated(state);
+    const line = (!this.isEdited() && verdict?.line) || 0;
     if (line !== this.markedErrorLine) {
       // During the story's challenge, the sentence above the stage shows the goal instead of the verdict.
       if (line && this.storyPlace.endsWith('challenge')) this.showStatus(verdict!.words);
@@ -210,7 +221,7 @@ export class Workbench implements ProgramEditor {
    */
   submit(forRun = false): void {
     this.syncExercise();
-    if (this.editor.text !== this.engine.program().replace(/\r\n?/g, '\n')) this.sendToSim(this.editor.text);
+    if (this.isEdited()) this.sendToSim(this.editor.text);
     if (!forRun) return;
     this.tabs.beginRun();
     this.tabs.uncoverStage();
@@ -221,15 +232,23 @@ export class Workbench implements ProgramEditor {
     return this.search.advance(seconds);
   }
 
-  finishRun(): void {
-    this.search.finishRun();
-  }
-
   encode(query: string): string {
     // The link may be for a change of language, which resumes the most recently saved state. Make sure that it's ours
     // and not another iframe's.
     this.saveTabState();
     return packProgramIn(query);
+  }
+
+  /** Whether the editor has another program than the sim. */
+  private isEdited(): boolean {
+    return this.editor.text !== this.engine.program().replace(/\r\n?/g, '\n');
+  }
+
+  /** A failure stays on screen while the learner fixes it, but must not pass for a verdict on the new text. */
+  private markIfOutdated({ verdict }: State): void {
+    const isOutdated = !!verdict && this.isEdited();
+    setText(this.outdatedLabel, isOutdated ? say('beforeYourEdit') : '');
+    requireElement('.page').classList.toggle('has-outdated-run', isOutdated);
   }
 
   private showOpenTab(state: State): void {
@@ -241,10 +260,10 @@ export class Workbench implements ProgramEditor {
       tab,
       { ...state, judged: null, search: null },
       this.engine.program(),
-      this.engine.link('settings'),
+      this.engine.linkQuery('settings'),
     ]);
     if (key !== this.traceKey) {
-      const trace = JSON.parse(this.engine.trace()) as Trace | null;
+      const trace = this.engine.trace();
       if (this.detour?.to === this.schedule())
         trace?.report?.variants.unshift({ label: say('backToFailure'), schedule: this.detour.from });
       this.trace.show(trace, tab === 'output');
@@ -255,7 +274,7 @@ export class Workbench implements ProgramEditor {
 
   /** A step's question is about the program, and its answer plays in the scene. A phone has room for only one. */
   private followStory(): void {
-    const story = JSON.parse(this.engine.story()) as StoryState | null;
+    const story = this.engine.story();
     const place = `${story?.current} ${story?.screen}`;
     if (place === this.storyPlace) return;
     const wasPlaying = this.storyPlace.endsWith('playing');
@@ -267,7 +286,7 @@ export class Workbench implements ProgramEditor {
   }
 
   private control(id: string): Control | undefined {
-    return (JSON.parse(this.engine.controls()) as Control[]).find((control) => control.id === id);
+    return this.engine.controls().find((control) => control.id === id);
   }
 
   private schedule(): string {
@@ -289,7 +308,7 @@ export class Workbench implements ProgramEditor {
   }
 
   private state(): State {
-    return JSON.parse(this.engine.state()) as State;
+    return this.engine.state() as State;
   }
 
   private openFirstProgram(sim: Sim): void {
@@ -312,11 +331,12 @@ export class Workbench implements ProgramEditor {
   }
 
   private sendToSim(text: string): void {
-    const error = this.engine.setProgram(text || '\n'); // The sim takes an empty string to mean the starter program.
-    if (!error) return;
-    const { reason } = JSON.parse(error) as { reason: string };
-    this.showStatus(reason);
-    throw new RangeError(reason);
+    try {
+      this.engine.setProgram(text || '\n'); // The sim takes an empty string to mean the starter program.
+    } catch (error) {
+      this.showStatus((error as Error).message);
+      throw error;
+    }
   }
 
   /** Opens the learner's latest draft, unless a link or the story gives the program. Undo then leads to the draft. */
@@ -349,8 +369,15 @@ export class Workbench implements ProgramEditor {
     this.markedErrorLine = 0;
     this.showStatus('');
     this.updateToolbar();
-    // The learner has edited the link's program. Send it now, so that the sim stops saying that it came from a link.
-    if (this.state().program === 'link') this.tryCommand(() => this.submit());
+    const { program, running, verdict, example } = this.state();
+    const hasPassed = verdict?.ok && !example;
+    // None of these is true of the new text, so the sim gets that now, and starts over.
+    if (program === 'link' || running || hasPassed) {
+      this.engine.stopWork(); // even if the sim rejects the text
+      this.tryCommand(() => this.submit());
+    }
+    if (running) this.showStatus(say('stoppedByEdit'));
+    this.markIfOutdated(this.state());
   }
 
   /** Checks whether another tab has just saved a draft, and remembers that for the status line. */

@@ -9,7 +9,6 @@ import type { Parameters } from './parameters';
 export class MicroSimApi implements MicroSim {
   private engine?: Engine;
   private onCommand = () => {};
-  private isUsersCommand = false;
   /** A control's position on the page, relative to the scene's canvas. */
   rectOf: (control: Control) => Control['rect'] = () => undefined;
   editor?: ProgramEditor;
@@ -33,13 +32,14 @@ export class MicroSimApi implements MicroSim {
     this.onCommand = onCommand;
   }
 
-  /** Gives the user's commands, which may leave a long run to the background. A script can read its result at once. */
+  /** Gives the user's commands, which may leave long work to the page (work.ts). A script can read its result at once. */
   forUser(commands: () => void): void {
-    this.isUsersCommand = true;
+    const engine = this.requireEngine();
+    engine.letWorkWait(true);
     try {
       commands();
     } finally {
-      this.isUsersCommand = false;
+      engine.letWorkWait(false);
     }
   }
 
@@ -69,16 +69,20 @@ export class MicroSimApi implements MicroSim {
   }
 
   controls(): Control[] {
-    return this.engineControls().map((control) => {
-      const { rect: _, ...rest } = control;
-      const rect = this.rectOf(control);
-      return rect ? { ...rest, rect } : rest;
-    });
+    return this.requireEngine()
+      .controls()
+      .map((control) => {
+        const { rect: _, ...rest } = control;
+        const rect = this.rectOf(control);
+        return rect ? { ...rest, rect } : rest;
+      });
   }
 
   set(id: string, value: Value): void {
     this.requireEngine().handleQueuedInput(); // a queued click may change this control
-    const control = this.engineControls().find((each) => each.id === id);
+    const control = this.requireEngine()
+      .controls()
+      .find((each) => each.id === id);
     if (control?.enabled && control.value === value) return;
     this.runCommand((engine) => engine.set(checkId(id), value));
   }
@@ -95,11 +99,11 @@ export class MicroSimApi implements MicroSim {
   }
 
   hint(): Hint {
-    return JSON.parse(this.requireEngine().hint()) as Hint;
+    return this.requireEngine().statusLine();
   }
 
   story(): Story {
-    const story = JSON.parse(this.requireEngine().story()) as StoryState | null;
+    const story = this.requireEngine().story();
     return {
       steps: story?.steps.map(({ id, title, done, terms }) => ({ id, title, done, terms })) ?? [],
       puzzles: story?.puzzles.map(({ id, title, solved }) => ({ id, title, solved })) ?? [],
@@ -113,16 +117,16 @@ export class MicroSimApi implements MicroSim {
   }
 
   state(): object {
-    return JSON.parse(this.requireEngine().state()) as object;
+    return this.requireEngine().state();
   }
 
   describe(): string {
     const engine = this.requireEngine();
-    return [engine.describe(), engine.explored()].filter(Boolean).join(' ');
+    return [engine.describe(), engine.experimentResults()].filter(Boolean).join(' ');
   }
 
   advance(seconds: number): void {
-    this.runCommand((engine) => (this.editor?.advanceSearch(seconds) ? '' : engine.advance(seconds)));
+    this.runCommand((engine) => this.editor?.advanceSearch(seconds) || engine.advance(seconds));
   }
 
   pause(): void {
@@ -142,14 +146,13 @@ export class MicroSimApi implements MicroSim {
   }
 
   history(): Entry[] {
-    return JSON.parse(this.requireEngine().history()) as Entry[];
+    return this.requireEngine().history();
   }
 
   link(what: 'settings' | 'moment'): string {
     this.editor?.submit();
-    const result = JSON.parse(this.requireEngine().link(String(what))) as { query: string } | EngineError;
-    if ('reason' in result) throw toError(result);
-    return this.parameters.urlWith(this.editor?.encode(result.query) ?? result.query);
+    const query = this.requireEngine().linkQuery(String(what) as typeof what);
+    return this.parameters.urlWith(this.editor?.encode(query) ?? query);
   }
 
   program(text?: string): string {
@@ -157,16 +160,10 @@ export class MicroSimApi implements MicroSim {
     return this.editor.program(text);
   }
 
-  private engineControls(): Control[] {
-    return JSON.parse(this.requireEngine().controls()) as Control[];
-  }
-
-  private runCommand(command: (engine: Engine) => string | void): void {
+  private runCommand(command: (engine: Engine) => void): void {
     const engine = this.requireEngine();
     engine.handleQueuedInput();
-    const error = command(engine);
-    if (error) throw toError(JSON.parse(error) as EngineError);
-    if (!this.isUsersCommand) this.editor?.finishRun();
+    command(engine);
     this.onCommand();
   }
 
@@ -186,14 +183,4 @@ function checkId(id: unknown): string {
     throw new TypeError(`A control's id is a string, not ${id === null ? 'null' : typeof id}.`);
   }
   return id;
-}
-
-/** What the engine returns when it rejects a command. */
-interface EngineError {
-  kind: 'type' | 'range';
-  reason: string;
-}
-
-function toError({ kind, reason }: EngineError): Error {
-  return kind === 'type' ? new TypeError(reason) : new RangeError(reason);
 }

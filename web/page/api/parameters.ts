@@ -11,7 +11,7 @@
 
 import { defaultsParameter } from '../../common/borrowing';
 import { belongsInFragment, isQuery, parseBoolean, queryForEngine } from '../../common/url';
-import type { Engine, OpenedUrl } from '../../module/engine';
+import type { Engine } from '../../module/engine';
 import { embedded } from '../../common/host-page';
 import { MAX_SCALE, parseScale } from '../../screen/scale';
 import { THEMES, type Theme } from '../../screen/environment';
@@ -74,7 +74,7 @@ export class Parameters {
   /** Whether to score the story's puzzles rather than its predictions. */
   readonly scoresPuzzles: boolean;
   /** Whether the page shows a single step or puzzle, without navigation. */
-  readonly isFigure: boolean;
+  readonly isSingleTask: boolean;
   /** The query string that starts the host page's own guide, if there is one. */
   ownGuideQuery = '';
   /** Whether to play the URL's run from the start instead of jumping to its end. */
@@ -116,7 +116,7 @@ export class Parameters {
     );
     this.scoresPuzzles = this.read('score', false, 'bad_score', (text) => text === 'puzzles' || undefined);
     this.read('story', true, 'bad_switch', parseBoolean);
-    this.isFigure = this.read('figure', false, 'bad_switch', parseBoolean);
+    this.isSingleTask = this.read('figure', false, 'bad_switch', parseBoolean);
     this.playsFromStart = this.read('play', false, 'bad_switch', parseBoolean);
     this.scale = this.read('scale', 0, 'bad_scale', parseScale, { most: MAX_SCALE });
     this.isTextOnly =
@@ -154,12 +154,11 @@ export class Parameters {
   /** Starts the sim in the state that the URL asks for. */
   openIn(engine: Engine): void {
     this.beginOpening(engine);
-    while (engine.continueOpening() < 1);
     this.finishOpening(engine, true);
   }
 
-  /** openIn() in pieces, for a caller that plays the run itself (opening.ts). */
-  beginOpening(engine: Engine, editor?: ProgramReader): void {
+  /** openIn() in two parts. If it `mayWait`, the caller does the engine's work in between. */
+  beginOpening(engine: Engine, mayWait = false, editor?: ProgramReader): void {
     let query = queryForEngine(this.search);
     if (this.book.has('goals')) query += `&goals=${this.book.get('goals')}`; // the URL's own comes first, and wins
     let trustsProgram = false;
@@ -174,11 +173,11 @@ export class Parameters {
         trustsProgram = program.isOwn;
       }
     }
-    engine.beginOpening(query, `${this.book}`, trustsProgram);
+    engine.beginOpening(query, `${this.book}`, trustsProgram, mayWait);
   }
 
   finishOpening(engine: Engine, isWhole: boolean): void {
-    const { query, settings, example, unmadeMoves, warnings } = JSON.parse(engine.finishOpening()) as OpenedUrl;
+    const { query, settings, example, unmadeMoves, warnings } = engine.finishOpening();
     if (!isWhole) this.pendingWarnings.unshift((say) => say('link_stopped'));
     this.unmadeMoves = [...new Set(unmadeMoves)];
     this.search = query;
@@ -232,7 +231,7 @@ export class Parameters {
     const renderer = this.isTextOnly ? '&renderer=none' : '';
     const scale = this.scale ? `&scale=${this.scale}` : '';
     const only = this.only && `&only=${this.only}`;
-    const parts = (this.timeline ? '' : '&timeline=0') + (this.isFigure ? '&figure=1' : '');
+    const parts = (this.timeline ? '' : '&timeline=0') + (this.isSingleTask ? '&figure=1' : '');
     const look = (this.showsGoals ? '' : '&goals=0') + (this.accent && `&accent=${this.accent}`);
     return theme + look + only + parts + scale + renderer + (this.lang && `&lang=${this.lang}`);
   }

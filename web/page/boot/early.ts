@@ -62,8 +62,8 @@ export function initFirstScreen(): void {
   const params = new URLSearchParams(pageQuery());
   const root = document.documentElement;
   root.classList.toggle('embedded', embedded);
-  const isFigure = isTeaser || !!parseBoolean(params.get('figure') ?? '0');
-  root.classList.toggle('bare', isFigure);
+  const isSingleTask = isTeaser || !!parseBoolean(params.get('figure') ?? '0');
+  root.classList.toggle('bare', isSingleTask);
   root.classList.toggle('teaser', isTeaser);
   root.dataset.theme = resolveTheme(params.get('theme') ?? 'auto');
   const book = bookSettings();

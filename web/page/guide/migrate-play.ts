@@ -1,7 +1,7 @@
 // Takes a guide's commands through the migrations of links (sims/stage/migrations).
 
 import type { Control, Value } from '../../microsim';
-import type { Engine, MigratedLink } from '../../module/engine';
+import type { Engine } from '../../module/engine';
 import type { Command } from './step';
 
 export type MigratingEngine = Pick<Engine, 'controls' | 'migrate'>;
@@ -15,9 +15,9 @@ export interface MigratedCommand {
 
 /** Migrates all of a guide's commands, in order. */
 export function migratePlay(engine: MigratingEngine, play: Command[]): MigratedCommand[] {
-  const controls = JSON.parse(engine.controls()) as Control[];
+  const controls = engine.controls();
   const settings = controls.flatMap(({ id, value }) => (value === undefined ? [] : `&${id}=${encode(value)}`)).join('');
-  const migrate = (query: string) => JSON.parse(engine.migrate(query)) as MigratedLink;
+  const migrate = (query: string) => engine.migrate(query);
 
   // A link has its question among its parameters, never among its moves.
   function migrateQuestion(command: Command): Command[] {

@@ -1,5 +1,6 @@
 // Reports a guide's score to the host page, and keeps its progress across a reload.
 
+import { attempt } from '../../common/attempt.mjs';
 import { clearBookmark, loadBookmark, saveBookmark } from '../../common/bookmark';
 import { hostQuery } from '../../common/url';
 import type { FrameMessage } from '../../microsim';
@@ -25,7 +26,7 @@ export function reportScore(id: string, state: Score): void {
 
 /** The parameters of a link to this moment, still encoded. There are none if the run is too long for a link. */
 export function parametersOfMoment(engine: Engine): Record<string, string> {
-  const { query = '' } = JSON.parse(engine.link('moment')) as { query?: string };
+  const query = attempt(() => engine.linkQuery('moment')) ?? '';
   return Object.fromEntries(query.split('&').map((parameter) => parameter.split(/=(.*)/, 2)));
 }
 
@@ -45,6 +46,6 @@ export function restoreProgress<Place>(
   clearBookmark(key);
   if (!saved || !isValid(saved.place)) return undefined;
   engine.reset();
-  engine.play(saved.run, saved.instant);
+  engine.playMoves(saved.run, saved.instant);
   return saved.place;
 }

@@ -1,7 +1,7 @@
 // Plays a link's attempt at a puzzle, one move at a time. The engine's own playback won't do, because it makes all the
 // moves at once when no simulated time passes between them, as in a design.
 
-import { commandsOf, currentPuzzle, storyOf } from '../../common/read-engine';
+import { commandsOf, currentPuzzle } from '../../common/read-engine';
 import type { Entry } from '../../microsim';
 import type { Engine } from '../../module/engine';
 
@@ -27,7 +27,7 @@ export class ReplayPlayer {
 
   /** Returns undefined unless a puzzle is on screen. It must have been opened at the end of the link's run. */
   static open(engine: Engine, seed: number): ReplayPlayer | undefined {
-    const story = storyOf(engine);
+    const story = engine.story();
     const task = story && story.screen !== 'away' && currentPuzzle(story);
     return task && engine.now() + commandsOf(engine).length > 0 ? new ReplayPlayer(engine, seed, task) : undefined;
   }
@@ -38,10 +38,10 @@ export class ReplayPlayer {
     readonly task: { id: string; title: string },
   ) {
     this.end = engine.now();
-    engine.visit(seed);
+    engine.beginScratchSession(seed);
     engine.loadTask(task.id);
     this.start = { at: engine.now(), commands: commandsOf(engine).length };
-    engine.comeBack();
+    engine.endScratchSession();
     this.moves = commandsOf(engine).slice(this.start.commands);
   }
 

@@ -1,9 +1,8 @@
 // Narrates the replay of a student's solution: the goal, each move, and whether the moves solve the puzzle.
 
 import { element } from '../../common/element';
-import { storyOf } from '../../common/read-engine';
 import { createTranslator } from '../../common/words';
-import type { Engine } from '../../module/engine';
+import { type Engine, runsPrograms } from '../../module/engine';
 import type { Column } from '../story/column';
 import type { Action, Narration, Narrator } from '../story/narration';
 import { say as sayStoryText } from '../story/say';
@@ -31,12 +30,12 @@ export function narrateReplay(
   let isClosed = false;
   /** The pending animation frame, or 0 while paused. */
   let frame = 0;
-  const isInterrupted = () => (isClosed ||= storyOf(engine)?.screen === 'away' || runOf(engine) !== run);
+  const isInterrupted = () => (isClosed ||= engine.story()?.screen === 'away' || runOf(engine) !== run);
 
   function narrate(): Narration | undefined {
     if (isInterrupted()) return undefined;
     const { moves, made, isOver, task } = player;
-    const { screen, goal, definitions } = storyOf(engine)!;
+    const { screen, goal, definitions } = engine.story()!;
     const act = (label: keyof typeof english, kind: Action['kind'], change: () => void): Action => ({
       label: say(label),
       kind,
@@ -53,7 +52,7 @@ export function narrateReplay(
     };
     const isSolved = screen === 'result';
     // A program passes by surviving a search for bugs, which a link can't record.
-    const needsSearch = !isSolved && !!engine.program();
+    const needsSearch = !isSolved && runsPrograms(engine);
     const miss = isFromThisRelease ? FALLS_SHORT : OTHER_RELEASE;
     const lastMove = moves[made - 1];
     return {

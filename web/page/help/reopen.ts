@@ -6,7 +6,6 @@ import { clearGuideBookmarks } from '../../common/bookmark';
 import { defaultsParameter } from '../../common/borrowing';
 import { element } from '../../common/element';
 import { reloadAs } from '../../common/hand-over';
-import { storyOf } from '../../common/read-engine';
 import { hostQuery, isReopened, reopenedQuery, repairedQuery, urlQuery } from '../../common/url';
 import type { Engine } from '../../module/engine';
 import type { Parameters } from '../api/parameters';
@@ -49,13 +48,13 @@ function queryOfWork({ sim, engine, parameters }: HelpContent): string {
   if (parameters.isScored) return `progress=${sim.progress().replace(/^(1_[^_]*)\.o/, '$1')}&${hostQuery()}`;
   // If the run is too long for a link, its settings will do.
   const link = attempt(() => sim.link('moment')) ?? sim.link('settings');
-  const progress = storyOf(engine) ? `&progress=${progressAtTaskOnScreen(engine)}` : '';
+  const progress = engine.story() ? `&progress=${progressAtTaskOnScreen(engine)}` : '';
   return repairedQuery(new URL(link)) + progress + defaultsParameter(new URLSearchParams(urlQuery()));
 }
 
 /** During a goal, the story's own place is elsewhere. */
 function progressAtTaskOnScreen(engine: Engine): string {
-  const { steps, puzzles, current, screen, isOwn } = storyOf(engine)!;
+  const { steps, puzzles, current, screen, isOwn } = engine.story()!;
   const task = screen === 'away' ? undefined : [...steps, ...puzzles][current];
   return task ? engine.progress().replace(PLACE_IN_PROGRESS, `1_${task.id}${isOwn ? '.o' : ''}`) : engine.progress();
 }

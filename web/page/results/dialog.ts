@@ -6,7 +6,7 @@ import { element, newTabLink } from '../../common/element';
 import { LIVE } from '../../common/live';
 import { localizedPage } from '../../common/language';
 import { watchProgress } from '../../common/played';
-import { puzzlesOf, storyOf } from '../../common/read-engine';
+import { puzzlesOf } from '../../common/read-engine';
 import { hasUnsavedWork } from '../../common/storage';
 import type { Page, TaskState } from '../../module/engine';
 import { type Outline, progressOf } from '../../site/progress-of';
@@ -29,11 +29,11 @@ import {
 const WRITTEN = 'written';
 
 function outlineOf({ sim, engine, title }: HelpContent): Outline {
-  engine.visit(1); // the page's own story may be hidden
-  const story = storyOf(engine)!;
+  engine.beginScratchSession(1); // the page's own story may be hidden
+  const story = engine.story()!;
   engine.setView('simulation');
-  const { goals } = JSON.parse(engine.page()) as Page;
-  engine.comeBack();
+  const { goals } = engine.page();
+  engine.endScratchSession();
   return {
     id: sim.id,
     title,
@@ -45,7 +45,7 @@ function outlineOf({ sim, engine, title }: HelpContent): Outline {
 
 /** A scored page may have been given progress that this browser has never seen. */
 function scoredTasks({ engine, parameters }: HelpContent): TaskState[] {
-  const story = storyOf(engine);
+  const story = engine.story();
   return story && parameters.isScored ? [...story.steps, ...story.puzzles] : [];
 }
 

@@ -1,10 +1,8 @@
 // A puzzle on paper: its goal and rules, its scene, and room for the student's solution.
 
 import { element } from '../../common/element';
-import { storyOf } from '../../common/read-engine';
 import { createTranslator } from '../../common/words';
-import type { Control } from '../../microsim';
-import type { Engine, Page } from '../../module/engine';
+import type { Engine } from '../../module/engine';
 import { withoutMarkup } from '../story/markup';
 import { results_moves } from './results.texts.json';
 
@@ -35,9 +33,10 @@ function sceneOf(picture: HTMLCanvasElement, pixelRatio: number): HTMLCanvasElem
 
 /** The settings that make up a design, if the puzzle asks for one. */
 function choicesIn(engine: Engine): string[] {
-  if (!storyOf(engine)!.canAttack) return [];
-  const { locked } = JSON.parse(engine.page()) as Page;
-  return (JSON.parse(engine.controls()) as Control[])
+  if (!engine.story()!.canAttack) return [];
+  const { locked } = engine.page();
+  return engine
+    .controls()
     .filter(({ id, kind, place }) => place === 'panel' && kind !== 'button' && id !== 'explore' && !(id in locked))
     .map(({ label }) => label);
 }
@@ -47,7 +46,7 @@ const blank = (label: string): HTMLElement =>
 
 /** Returns `picture` itself unless the engine shows a puzzle that is yet to be tried. */
 export function asWorksheet(engine: Engine, picture: HTMLCanvasElement, pixelRatio: number): HTMLElement {
-  const story = storyOf(engine);
+  const story = engine.story();
   if (story?.screen !== 'challenge' || story.current < story.steps.length || story.hasMoves) return picture;
   const choices = choicesIn(engine);
   const sheet = styled(

@@ -1,7 +1,6 @@
 // Lets a presenter's clicker go through the story. PageDown performs each step, and PageUp goes back.
 
 import { requireElement } from '../../common/element';
-import { storyOf } from '../../common/read-engine';
 import type { Engine } from '../../module/engine';
 import type { Column } from './column';
 import type { StoryNarrator } from './story';
@@ -10,7 +9,7 @@ import type { StoryNarrator } from './story';
 const PAGED = 'input[type=range], select, textarea, [contenteditable], dialog, :popover-open';
 
 export function listenToClicker(engine: Engine, narrator: StoryNarrator, column: Column): void {
-  const read = () => storyOf(engine);
+  const read = () => engine.story();
   addEventListener('keydown', (event) => {
     const { key, target, ctrlKey, metaKey, altKey, shiftKey, repeat } = event;
     if (!['PageDown', 'PageUp'].includes(key) || ctrlKey || metaKey || altKey || shiftKey) return;

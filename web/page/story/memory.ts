@@ -11,7 +11,6 @@ import {
   watchProgress,
 } from '../../common/played';
 import { handedOverQuery } from '../../common/hand-over';
-import { storyOf } from '../../common/read-engine';
 import { twinSuffix } from '../../common/twins';
 import { hostQuery } from '../../common/url';
 import type { Engine, Goals, StoryState } from '../../module/engine';
@@ -105,7 +104,7 @@ export class StoryMemory {
 
   private restoreEarlierFormat(): void {
     const place = restoreProgress<EarlierPlace>(this.id, this.engine, () => true);
-    const story = storyOf(this.engine);
+    const story = this.engine.story();
     if (!place || !story) return;
     const { results = [], answers = {} } = place;
     // That guide had other steps, so each of its correct predictions goes to a step that doesn't have one.

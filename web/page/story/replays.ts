@@ -1,5 +1,6 @@
 // Saves a link to each puzzle's solution at the moment when the learner solves it.
 
+import { attempt } from '../../common/attempt.mjs';
 import { readResult, saveResult } from '../../common/replays';
 import type { Engine, StoryState } from '../../module/engine';
 
@@ -13,7 +14,7 @@ export function createReplaySaver(sim: string, engine: Engine, encode: (query: s
     if (!task || hasPlayedOn || event === lastEvent) return;
     lastEvent = event;
     if (isSolved) {
-      const { query } = JSON.parse(engine.link('moment')) as { query?: string }; // a run can be too long for a link
+      const query = attempt(() => engine.linkQuery('moment')); // a run can be too long for a link
       if (query) saveResult('replay', sim, task.id, encode(query));
     } else if (task.shown && !task.solved && !readResult('replay', sim, task.id)) {
       saveResult('shown', sim, task.id, '1');

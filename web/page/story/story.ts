@@ -3,7 +3,7 @@
 
 import { withoutBonus } from '../../common/bonus';
 import { language, locale, localizedPage } from '../../common/language';
-import { currentPuzzle, storyOf } from '../../common/read-engine';
+import { currentPuzzle } from '../../common/read-engine';
 import { requestResults } from '../../common/results-request';
 import { hasUnsavedWork } from '../../common/storage';
 import type { Actions } from '../../controls/kit/widgets';
@@ -30,7 +30,7 @@ export class StoryNarrator {
 
   /** Returns undefined if the sim shows no story. */
   narrate(page: Page): Narration | undefined {
-    const story = storyOf(this.engine);
+    const story = this.engine.story();
     if (!story) return undefined;
     this.onChange(story, page.goals);
     const definitions = { ...page.terms, ...story.definitions };
@@ -42,7 +42,7 @@ export class StoryNarrator {
   }
 
   open(id: string): void {
-    this.actions.run(() => this.engine.openTask(id));
+    this.actions.run(() => this.engine.goToTask(id));
   }
 
   startGoal(index: number): void {
@@ -64,7 +64,7 @@ export class StoryNarrator {
   }
 
   openRecap(): void {
-    this.actions.run(() => this.engine.openRecap());
+    this.actions.run(() => this.engine.showRecap());
   }
 
   setView(view: View): void {
@@ -81,8 +81,8 @@ export class StoryNarrator {
   }
 
   /** Whether the page has no navigation. */
-  get isFigure(): boolean {
-    return isTeaser || this.parameters.isFigure;
+  get isSingleTask(): boolean {
+    return isTeaser || this.parameters.isSingleTask;
   }
 
   private get scoresPredictions(): boolean {
@@ -118,10 +118,10 @@ export class StoryNarrator {
       // A sim that has paused itself says what it is waiting for or which move it invites.
       question: page.waits || page.invitesMove ? page.news && literal(page.words) : '',
       suggestions:
-        this.isFigure || page.isSpecified
+        this.isSingleTask || page.isSpecified
           ? undefined
           : { things: page.thingsToTry, invitation: page.hasSwitch ? invitation : undefined },
-      actions: page.hasSwitch || this.isFigure ? [] : [{ label: action, kind: 'primary', run }],
+      actions: page.hasSwitch || this.isSingleTask ? [] : [{ label: action, kind: 'primary', run }],
       isAnnounced: false,
     };
   }
@@ -176,12 +176,12 @@ export class StoryNarrator {
     if (hasLostPoint) return noCredit(say('story_no_point_reason'));
     if (isBorrowed) return noCredit(say('story_from_link'));
     // A figure has no title to say so.
-    if (wasSolved && this.isFigure && !story.hasMoves) return { text: say('story_solved'), correct: true };
+    if (wasSolved && this.isSingleTask && !story.hasMoves) return { text: say('story_solved'), correct: true };
     return verdictOf(story, this.scoresPredictions);
   }
 
   private stopsOf({ screen, current, steps, puzzles }: StoryState): Stop[] {
-    if (this.isFigure) return [];
+    if (this.isSingleTask) return [];
     const isAtEnd = screen === 'finished';
     const tasks = [...steps, ...puzzles].map(
       (task, i): Stop => ({
@@ -200,7 +200,7 @@ export class StoryNarrator {
   private actionsOf(story: StoryState): Action[] {
     const { screen, action, answers, predicted, canAttack, tone, steps, hasHints, hasMoreHints } = story;
     const { budgetUsed = 0, budgetMost = 0 } = story;
-    if (screen === 'result' && this.isFigure) {
+    if (screen === 'result' && this.isSingleTask) {
       const run = () => void open(`${location.pathname}#lang=${language()}&task=${steps[1]!.id}`, '_top');
       return isTeaser ? [{ label: say('story_full_sim'), kind: 'primary', run }] : [];
     }

@@ -1,8 +1,8 @@
 // Replays a link without drawing it, and decides whether it solves its puzzle. Only the link's settings and moves are
 // used, so a parameter such as `progress` can't claim anything.
 
-import { puzzlesOf, storyOf } from '../../common/read-engine';
-import type { Engine } from '../../module/engine';
+import { puzzlesOf } from '../../common/read-engine';
+import { type Engine, type ProgramEngine, runsPrograms } from '../../module/engine';
 import { unpack } from '../../node/link';
 import type { Replay } from './compare';
 import type { Outcome } from './outcome';
@@ -24,16 +24,16 @@ function judgeQuery(engine: Engine, query: string): Outcome {
   const task = parameters.get('task') ?? '';
   if (!/^\d{1,10}$/.test(parameters.get('seed') ?? '1')) return 'garbled';
   engine.start(1);
-  const story = storyOf(engine)!;
+  const story = engine.story()!;
   if (![...story.steps, ...story.puzzles].some(({ id }) => id === task)) return 'garbled';
   if (!puzzlesOf(story).some(({ id }) => id === task)) return 'other_puzzle';
-  if (engine.program()) return judgeProgram(engine, task, parameters.get('program'));
+  if (runsPrograms(engine)) return judgeProgram(engine, task, parameters.get('program'));
   return judgeMoves(engine, query);
 }
 
 function judgeMoves(engine: Engine, query: string): Outcome {
-  const warnings: string[] = JSON.parse(engine.openLink(query));
-  const { screen } = storyOf(engine)!;
+  const warnings = engine.openLink(query);
+  const { screen } = engine.story()!;
   if (screen === 'result') return 'solved';
   if (!isWellFormed(new URLSearchParams(query))) return 'garbled';
   if (warnings.length) return 'not_whole';
@@ -51,15 +51,19 @@ function isWellFormed(parameters: URLSearchParams): boolean {
 }
 
 /** A program has to survive Find a Bug with the challenge's own settings, whatever run its link shows. */
-function judgeProgram(engine: Engine, task: string, packed: string | null): Outcome {
+function judgeProgram(engine: ProgramEngine, task: string, packed: string | null): Outcome {
   const program = packed === null ? '' : unpack(packed);
-  const stateOf = () => JSON.parse(engine.state()) as { program: string; status?: string };
   engine.loadTask(task);
-  if (program === undefined || engine.setProgram(program)) return 'garbled';
-  if (stateOf().program === 'solution') return 'built_in';
+  if (program === undefined) return 'garbled';
+  try {
+    engine.setProgram(program);
+  } catch {
+    return 'garbled'; // it is too long
+  }
+  if (engine.state().program === 'solution') return 'built_in';
   engine.press('find');
-  while (engine.findMore());
-  const { status } = stateOf();
+  while (engine.continueWork());
+  const { status } = engine.state();
   if (status === 'passed') return 'solved';
   return status === 'failed' ? 'has_bug' : 'no_verdict';
 }

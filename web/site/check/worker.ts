@@ -1,7 +1,8 @@
 // The worker that judges replays with this copy's modules. A link can ask for a day of simulated time, and unlike a page,
 // a worker can be stopped in the middle of it.
 
-import type { Engine, EngineFactory } from '../../module/engine';
+import { connect } from '../../module/connect.mjs';
+import { type Engine, type ModuleFactory, runsPrograms } from '../../module/engine';
 import type { Replay } from './compare';
 import { judge } from './judge';
 import type { Outcome } from './outcome';
@@ -13,7 +14,7 @@ export type Report = 'started' | Outcome;
 
 declare function installInterpreter(engine: Engine): Promise<void>;
 declare function postMessage(report: Report): void;
-declare const createMicroSims: EngineFactory;
+declare const createMicroSims: ModuleFactory;
 
 // loadSim() hides the global one.
 const { importScripts } = self as unknown as { importScripts: (url: string) => void };
@@ -32,7 +33,9 @@ async function loadSim({ scriptUrl, moduleUrl }: Job): Promise<Engine> {
         WebAssembly.instantiate(module, imports).then(done).catch(reject);
         return {};
       },
-    }).then(resolve, reject);
+    })
+      .then(connect)
+      .then(resolve, reject);
   });
 }
 
@@ -40,7 +43,7 @@ addEventListener('message', async ({ data: job }: MessageEvent<Job>) => {
   try {
     const engine = enginesBySim.get(job.replay.sim) ?? (await loadSim(job));
     enginesBySim.set(job.replay.sim, engine);
-    if (job.interpreterUrl && !engine.interpreter) {
+    if (job.interpreterUrl && runsPrograms(engine) && !engine.interpreter) {
       importScripts(job.interpreterUrl);
       await installInterpreter(engine);
     }

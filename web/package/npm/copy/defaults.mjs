@@ -73,8 +73,13 @@ function startSim(files, source, id) {
  * @type {(engine: import('../../../module/engine').Engine, values: Default[]) => import('../../../module/engine').OpenedUrl}
  */
 function open(engine, values) {
-  engine.beginOpening(values.map(({ name, value }) => `${name}=${encodeURIComponent(value)}`).join('&'), '', false);
-  return JSON.parse(engine.finishOpening());
+  engine.beginOpening(
+    values.map(({ name, value }) => `${name}=${encodeURIComponent(value)}`).join('&'),
+    '',
+    false,
+    false,
+  );
+  return engine.finishOpening();
 }
 
 /**
@@ -89,7 +94,7 @@ function tryValues(engine, values) {
   const own = values.filter(({ name }) => names.includes(name));
   const { warnings } = open(engine, own);
   /** @type {import('../../../microsim').Control[]} */
-  const controls = JSON.parse(engine.controls());
+  const controls = engine.controls();
   const results = own.map((each) => {
     const warning = warnings.find(({ parameter }) => parameter === each.name);
     const { label = each.name, valueText = each.value } = controls.find(({ id }) => id === each.name) ?? {};

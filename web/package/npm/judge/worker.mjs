@@ -13,6 +13,7 @@ import {
   withoutComments,
 } from '../../../../build/judge/runtime.mjs';
 import { attempt } from '../../../common/attempt.mjs';
+import { startModule } from '../../../common/start-module.mjs';
 import { problemWithName, readText, TYPESCRIPT } from './programs.mjs';
 
 /**
@@ -36,24 +37,9 @@ const SCRIPT = new URL('../../../../build/judge/sim.js', import.meta.url);
 
 /** @returns {Promise<import('../../../module/engine').Engine>} */
 async function loadEngine() {
-  // A debug build refuses to run if it sees Node's `process`.
-  const create = new Function('window', 'document', 'process', `${readFileSync(SCRIPT)}; return createMicroSims;`)(
-    {},
-    {},
-  );
-  const engine = await create({
-    instantiateWasm: (imports, done) => {
-      WebAssembly.instantiate(modules['sim.wasm'], imports).then(done);
-      return {};
-    },
-  });
+  const engine = await startModule({ wasm: modules['sim.wasm'], script: readFileSync(SCRIPT, 'utf8') });
   await install(engine, (name) => modules[name]);
   return engine;
-}
-
-/** Throws if a call on the engine returned an error, which is either JSON or plain text. @param {string} error */
-function check(error) {
-  if (error) throw new Error(error.startsWith('{') ? JSON.parse(error).reason : error);
 }
 
 /** Whether Node.js would accept the program's syntax. This doesn't run it. @param {string} text */
@@ -92,17 +78,17 @@ const { file, challenge, seed, seeds, choosesSeeds, page, wantsTrace, modules } 
 const program = readProgram();
 const engine = await loadEngine();
 const chosenSeeds = choosesSeeds ? `&seed=${seed}&seeds=${seeds}` : '';
-const [warning] = JSON.parse(engine.openLink(`challenge=${challenge}${chosenSeeds}`));
-check(warning);
-check(engine.setProgram(program));
-check(engine.press('find'));
-for (let reportedAt = 0; engine.findMore(); ) {
+const [warning] = engine.openLink(`challenge=${challenge}${chosenSeeds}`);
+if (warning) throw new Error(warning);
+engine.setProgram(program);
+engine.press('find');
+for (let reportedAt = 0; engine.continueWork(); ) {
   if (performance.now() - reportedAt < PROGRESS_INTERVAL_MS) continue;
   reportedAt = performance.now();
-  parentPort.postMessage(JSON.parse(engine.state()).search.runs);
+  parentPort.postMessage(engine.state().search.runs);
 }
 
-const { status, inconclusive, verdict, search, solved } = JSON.parse(engine.state());
+const { status, inconclusive, verdict, search, solved } = engine.state();
 const outcome = { status, inconclusive, verdict, search, solved };
 if (solved) {
   parentPort.postMessage({
@@ -111,8 +97,8 @@ if (solved) {
     warnings: [...solved.warnings, ...verdict.remarks].map(({ words }) => words),
   });
 } else {
-  const { query } = JSON.parse(engine.link('moment'));
-  const trace = JSON.parse(engine.trace());
+  const query = engine.linkQuery('moment');
+  const trace = engine.trace();
   const needsNotes = status === 'error' || search.missingHandlers.length > 0;
   parentPort.postMessage({
     ...outcome,

@@ -1,4 +1,6 @@
-// Makes the HTML around the scene interactive.
+// The page's controller. It passes the reader's commands to the engine, and keeps the HTML around the scene up to date.
+//
+//   a button ─► Actions ─► run() ─► the engine ─► update() ─► show() ─► Engine.page()
 
 import { ControlLayout } from '../controls/layout';
 import { requireElement } from '../common/element';
@@ -8,6 +10,7 @@ import { STORY_ACTION, STORY_TASK, takeEarlyCommands, VIEW } from './boot/early'
 import { embedded } from '../common/host-page';
 import type { Engine, Page, QuestionState, View } from '../module/engine';
 import { createHelp } from './help/help';
+import { showUntilFirstMove } from './notice';
 import { NextDecision } from './input/next-decision';
 import { ignoreStrayRepeats } from './input/repeats';
 import type { Parameters } from './api/parameters';
@@ -27,9 +30,11 @@ import type { Narration, Narrator } from './story/narration';
 import { StoryNarrator } from './story/story';
 import { ViewSwitch } from './story/view-switch';
 import { trackSidewaysPhone, trackVisiblePart } from './visible-part';
+import type { WorkRunner } from './work';
+import { sayWarning } from './api/warnings';
 import type { Actions } from '../controls/kit/widgets';
 
-export class PageUi {
+export class PageController {
   readonly column: Column;
   /** The guide or the scenario that has taken the place of the story, if any. */
   narrator: Narrator | undefined;
@@ -43,9 +48,9 @@ export class PageUi {
   private readonly reader: ScreenReaderView;
   private readonly nextDecision = new NextDecision();
   private page: Page | undefined;
-  /** The last results of Engine.page() and Engine.timeControl(). Texts compare much faster than their objects. */
-  private json = '';
-  private timeJson = '';
+  /** The last results of Engine.page() and Engine.timeControl(), which stay the same objects until they change. */
+  private lastRest: Page | undefined;
+  private lastTime: Control | undefined;
   /** Why the HTML is out of date, if it is: 'commanded' after a command, or 'changed' after any other change. */
   private staleReason: 'changed' | 'commanded' | undefined;
   private inCommand = false;
@@ -54,46 +59,32 @@ export class PageUi {
   constructor(
     private readonly sim: MicroSimApi,
     private readonly engine: Engine,
+    private readonly work: WorkRunner,
     private readonly screen: Screen,
     private readonly parameters: Parameters,
     summary: Promise<string>,
-    onCommand: () => void,
+    private readonly onCommand: () => void,
   ) {
     ignoreStrayRepeats();
     closePopoversOnOutsideTap();
     closeMenusOnClickInHost();
-    // Runs a user's command and announces any error. The page can lag slightly behind the sim, so the sim may reject a
-    // command even though its control looks enabled.
-    const run = (command: () => void) => {
-      this.inCommand = true;
-      try {
-        engine.handleQueuedInput();
-        sim.forUser(command);
-        onCommand();
-      } catch (error) {
-        this.reader.announce((error as Error).message);
-      }
-      this.inCommand = false;
-      this.invalidate(true);
-      this.update();
-    };
     const confirmAndRun = (id: string, command: () => void) => {
       const warning = this.page?.warnings[id];
       const control = this.page?.controls.find((each) => each.id === id);
-      if (warning)
-        popups.confirm(warning, control?.kind === 'button' ? control.label : say('go_on'), () => run(command));
-      else run(command);
+      const isButton = control?.kind === 'button';
+      const run = () => this.run(command, isButton ? '' : id);
+      if (warning) popups.confirm(warning, isButton ? control.label : say('go_on'), run);
+      else run();
     };
+    work.onStop = () => showUntilFirstMove([sayWarning('work_stopped')]);
     this.actions = {
       set: (id, value) => confirmAndRun(id, () => sim.set(id, value)),
-      changeSetting: (id, value) =>
-        confirmAndRun(id, () => {
-          // A rejected value changes nothing, and set() then throws the error.
-          if (engine.changeSetting(id, value)) sim.set(id, value);
-        }),
+      changeSetting: (id, value) => confirmAndRun(id, () => engine.changeSetting(id, value)),
       press: (id) => confirmAndRun(id, () => sim.press(id)),
-      skipUntilEnabled: (id) => !this.page?.irrelevant[id] && engine.skipUntilEnabled(id),
-      run,
+      // After the work, the control may well be enabled.
+      skipUntilEnabled: (id) => !this.page?.irrelevant[id] && (work.isBlocking || engine.skipUntilEnabled(id)),
+      run: (command) => this.run(command),
+      isWaiting: () => work.isBlocking,
       refresh: () => this.show(),
       explainUnavailable: (why, beside) => {
         this.reader.announce(why);
@@ -104,7 +95,7 @@ export class PageUi {
     this.column = new Column(popups, this.actions.refresh, (color) => engine.spotlight(color));
     this.story = new StoryNarrator(engine, this.actions, parameters);
     // A single task has no header, and so no way back from a goal.
-    if (this.story.isFigure) document.querySelector('.goals')?.remove();
+    if (this.story.isSingleTask) document.querySelector('.goals')?.remove();
     if (document.querySelector('.goals')) this.goals = new GoalCard(this.story, this.actions.refresh);
     this.viewSwitch = new ViewSwitch((view) => {
       this.narrator = undefined;
@@ -137,7 +128,7 @@ export class PageUi {
       saveReplay(story);
       score?.(story);
     };
-    if (!embedded && !score && !parameters.isFigure) listenToClicker(engine, this.story, this.column);
+    if (!embedded && !score && !parameters.isSingleTask) listenToClicker(engine, this.story, this.column);
   }
 
   /** Renders the page, and runs the commands that the user gave while it was loading. */
@@ -158,24 +149,21 @@ export class PageUi {
     this.staleReason = byCommand ? 'commanded' : (this.staleReason ?? 'changed');
   }
 
-  /**
-   * Calls show() if the HTML is out of date. Does nothing during a user's command, which may take several engine calls.
-   */
+  /** Calls show() if the HTML is out of date, but not before a user's command and its work are finished. */
   update(): void {
-    if (this.staleReason && !this.inCommand) this.show();
+    if (this.staleReason && !this.inCommand && !this.work.isBlocking) this.show();
   }
 
-  /** Rebuilds the HTML from the engine's page JSON. */
+  /** Rebuilds the HTML from what the engine reports. */
   show(): void {
     const reason = this.staleReason;
     this.staleReason = undefined;
-    const [json, timeJson] = [this.engine.page(), this.engine.timeControl()];
-    const isOnlyTimeNew = json === this.json && timeJson !== this.timeJson;
-    const rest = isOnlyTimeNew ? this.page! : (JSON.parse(json) as Page);
-    const [time] = JSON.parse(timeJson) as [Control];
+    const rest = this.engine.page();
+    const [time] = this.engine.timeControl();
+    const isOnlyTimeNew = rest === this.lastRest && time !== this.lastTime;
     const page = { ...rest, controls: [...rest.controls.filter(({ id }) => id !== time.id), time] };
-    this.json = json;
-    this.timeJson = timeJson;
+    this.lastRest = rest;
+    this.lastTime = time;
     this.page = page;
     // While a run plays, most updates bring nothing new but the time.
     if (reason === 'changed' && isOnlyTimeNew && this.showsOnlyPage(page)) {
@@ -192,11 +180,33 @@ export class PageUi {
     classList.toggle('in-task', page.inTask && !this.narrator);
     classList.toggle('paused', page.paused);
     const isBorrowed = !!this.narrator || this.isNarratorLoading || !!document.querySelector('.guided');
-    this.viewSwitch.show(page.view, page.hasSwitch && !this.parameters.isFigure, isBorrowed);
+    this.viewSwitch.show(page.view, page.hasSwitch && !this.parameters.isSingleTask, isBorrowed);
     this.goals?.show(isBorrowed || classList.contains('in-experiment') ? undefined : page.goals);
     this.layout.show(page, isBorrowed || !!document.querySelector('.status-only, .has-editor'));
     this.reader.changed(reason === 'commanded');
     this.column.finishShowing();
+  }
+
+  /**
+   * Runs a user's command in its turn, and announces any error. The page can lag slightly behind the sim, so the sim
+   * may reject a command even though its control looks enabled. `control` is the one that it sets, if any.
+   */
+  private run(command: () => void, control = ''): void {
+    this.inCommand = true;
+    this.engine.handleQueuedInput();
+    this.inCommand = false;
+    this.work.inTurn(() => {
+      this.inCommand = true;
+      try {
+        this.sim.forUser(command);
+      } catch (error) {
+        this.reader.announce((error as Error).message);
+      }
+      this.onCommand();
+      this.inCommand = false;
+      this.invalidate(true);
+      this.update();
+    }, control);
   }
 
   /** Whether the HTML depends on nothing else in the engine, such as a story, a list of messages or an experiment. */
