@@ -8,7 +8,7 @@ import { localizedPage } from '../../common/language';
 import { watchProgress } from '../../common/played';
 import { puzzlesOf } from '../../common/read-engine';
 import { hasUnsavedWork } from '../../common/storage';
-import type { Page, TaskState } from '../../module/engine';
+import type { TaskState } from '../../module/engine';
 import { type Outline, progressOf } from '../../site/progress-of';
 import type { HelpContent } from '../help/content';
 import { createEraser } from './eraser';
