@@ -37,7 +37,7 @@ TEST_CASE("A trace lists a request before its messages and ends with the verdict
           "[write-a-node]") {
   const auto session =
       play::open(*find_sim("write-a-node"), "?example=partition&do=play-example@0");
-  const std::string trace = play::model_of<WriteANode>(*session).trace();
+  const std::string trace = play::model_of<WriteANode>(*session).trace().text();
   std::size_t at = 0;
   for (const char* next : {R"("kind":"fault")", R"("type":"broadcast")", R"("lost":true)",
                            R"("kind":"recovery")", R"("kind":"verdict","blamed":true)"}) {
@@ -61,7 +61,7 @@ TEST_CASE("A trace shows an error reply in red and says what its code means", "[
   const auto session =
       play::open(*find_sim("write-a-node"), "?challenge=register&schedule=t1200.100_r200.1");
   play::press(*session, "run");
-  const std::string trace = play::model_of<WriteANode>(*session).trace();
+  const std::string trace = play::model_of<WriteANode>(*session).trace().text();
   CHECK(trace.find(phrase({R"("color":"red","note":"()", texts::result_no_key})) !=
         std::string::npos);
 }
