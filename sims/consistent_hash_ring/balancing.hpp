@@ -3,6 +3,8 @@
 //
 //   uneven ─ drags ─► even ─ a removal ─► ruined ─ Split ─► split ─ swaps, the worst loss ─► tested
 //   └── balance it ─────┘└── lose a node ───┘└────────────── cure it ────────────────────────────┘
+//
+// After a failed test, another split leads back to the swaps.
 
 #include "consistent_hash_ring/model/model.hpp"
 

@@ -174,6 +174,8 @@ bool keeps_to_beats(const Attempt& attempt) {
   const auto* beat = std::begin(beats);
   for (const Mark& mark : attempt.marks) {
     if (!mark.command || mark.id == "follow-key") continue;
+    // After a test, a new split takes back only the swaps.
+    if (*beat == "remove-worst" && mark.id == "split-nodes") beat = std::begin(beats);
     while (beat != std::end(beats) && !matches_any(mark.id, *beat)) ++beat;
     if (beat == std::end(beats)) return false;
   }
@@ -211,7 +213,7 @@ Status balance_goal(const Attempt& attempt, const ConsistentHashRing& model) {
       return note(outcome.swaps < max_swaps ? texts::balance_split : texts::balance_last_swap);
     case Balancing::tested:
       return model.sample().most <= survivable_load ? say(won, texts::balance_result)
-                                                    : say(lost, texts::balance_one_heir);
+                                                    : say(miss, texts::balance_one_heir);
   }
   return {};
 }

@@ -63,7 +63,6 @@ constexpr Text rating_reasons[][3] = {
 /// Indexed by TrialKind.
 constexpr Text trial_tasks[] = {testing_latency, testing_reads, testing_conflicts,
                                 testing_geography};
-constexpr Text measurements[] = {measured_times, measured_reads, measured_losses, measured_times};
 /// What each rating assumes, for a run that contradicts it. Indexed by TrialKind, and then by Topology.
 constexpr Text rating_conditions[][3] = {
     {assumes_nearest_leader, assumes_leaders_wait, assumes_slower_quorum},

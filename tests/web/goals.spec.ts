@@ -147,6 +147,19 @@ test('a goal is spoken, and Tab reaches the way on from its verdict', async ({ p
   await expect(cardButton(page, texts.goal_next)).toBeFocused();
 });
 
+test('the first goal keeps its verdict when the figure moves on', async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 642 });
+  await openPlain(page);
+  await cardButton(page, texts.goal_start).click();
+  await writeAndRead(page);
+  await expect(card(page)).toHaveAttribute('data-state', 'won');
+  const verdict = (await page.locator('.goal-note').textContent())!;
+  await widget(page, 'simulate-write').click();
+  await finish(page);
+  await expect(card(page)).toHaveAttribute('data-state', 'won');
+  await expect(page.locator('.goal-note')).toHaveText(verdict);
+});
+
 test('a page with only some controls has no goals', async ({ page }) => {
   await openPlain(page, '?only=first');
   await expect(card(page)).toBeHidden();

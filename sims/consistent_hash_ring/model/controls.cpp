@@ -216,7 +216,9 @@ void ConsistentHashRing::declare_splitting() {
     return settings_.positions == Settings::Positions::bunched && nodes().size() == count &&
            nodes().end()[-1].id <= swapping_nodes && settings_.vnodes == vnodes;
   };
-  const auto can_split = [has_ring] { return has_ring(swapping_nodes - 1, 1); };
+  const auto can_split = [has_ring] {
+    return has_ring(swapping_nodes - 1, 1) || has_ring(swapping_nodes - 1, 2);
+  };
   const auto is_split = [has_ring] { return has_ring(swapping_nodes, 2); };
   controls_.button("split-nodes", texts::split_nodes, MarkKind::heal, [this] { split_nodes(); })
       .shown(Shown::in_scene)

@@ -141,8 +141,9 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
 }
 
 // The lost node returns, and each node gets a second token halfway along its own arc. So no key changes owners
-// until tokens are swapped.
+// until tokens are swapped. A ring that is already split starts again from its first tokens.
 void ConsistentHashRing::split_nodes() {
+  if (std::exchange(settings_.vnodes, 1) > 1) set_ring(ring_with(1));
   change_nodes(Kind::joined, spare());
   outcome_.peak_before_split = sample().most;
   outcome_.swaps = 0;
@@ -363,15 +364,17 @@ void ConsistentHashRing::note_landings(Milliseconds before) {
     last = std::max(last, keys[i].lands);
     if (!is_due(keys[i].lands)) continue;
     ++outcome_.arrived;
-    if (moved > max_named_keys) continue;
+    if (moved > max_named_keys || counts_sample()) continue;
     record_.mark(began + keys[i].lands, MarkKind::write, "key-moved",
                  describe_move(texts::key_moved, i));
   }
   if (outcome_.arrived > arrived_before) note_piles();
   if (!is_due(last)) return;
+  const Turnover counted = turnover();
   record_.mark(began + last, MarkKind::settled, "moved",
-               moved == 0 ? texts::none_moved
-                          : fill(texts::keys_moved, {{"count", moved}, {"all", keys.size()}}));
+               counted.moved == 0
+                   ? texts::none_moved
+                   : fill(texts::keys_moved, {{"count", counted.moved}, {"all", counted.all}}));
 }
 
 NodeId ConsistentHashRing::spare() const {

@@ -69,6 +69,7 @@ std::string_view trailing_digits(std::string_view name) {
 }
 
 // Goes on with the last name's numbering, or else with `stem`. Each new number is above all earlier ones.
+// Sentences put "Node" or "Key" before a name, so our stems don't repeat those words.
 std::vector<std::string> continued(std::vector<std::string> names, std::string stem,
                                    std::size_t count) {
   const std::size_t width = trailing_digits(names.back()).size();
@@ -126,7 +127,7 @@ std::size_t Names::set_nodes(std::string_view list) {
   nodes_ = names_in(list);
   const std::size_t count = nodes_.size();
   if (count == 0) return 0;
-  nodes_ = continued(std::move(nodes_), "node-", max_nodes + 1);
+  nodes_ = continued(std::move(nodes_), "n", max_nodes + 1);
   marks_ = if_distinct(std::span{nodes_}.first(default_max_nodes), mark_of);
   return count;
 }
@@ -136,7 +137,7 @@ std::size_t Names::set_keys(std::string_view list) {
   keys_.reset();
   const std::vector<std::string> given = names_in(list);
   if (given.empty()) return 0;
-  keys_ = std::make_shared<const std::vector<std::string>>(continued(given, "key-", max_keys));
+  keys_ = std::make_shared<const std::vector<std::string>>(continued(given, "k", max_keys));
   const auto start_of = [](const std::string& name) { return name.substr(0, short_key_length); };
   keys_differ_at_start_ = !if_distinct(own_keys().first(max_named_keys), start_of).empty();
   return given.size();

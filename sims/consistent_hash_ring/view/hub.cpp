@@ -191,12 +191,14 @@ void draw_balancing(Board& board, const ConsistentHashRing& model, const Dial& d
     case Balancing::tested: {
       const Change& change = model.outcome().change;
       const bool holds = sample.most <= survivable_load;
-      const Box stamp = draw_stamp(board, upper, holds ? texts::load_shared : texts::hot_spot,
-                                   holds ? Color::good : Color::bad);
-      board.text(below(stamp, 0.3f),
-                 fill(texts::heir_count,
-                      {{"count", change.neighbors}, {"node", model.names().node(change.node)}}),
-                 {.width = 1.15f * dial.radius, .is_bold = false});
+      const Box stamp = holds ? draw_stamp(board, upper, texts::load_shared, Color::good)
+                              : draw_stamp(board, upper - Point{0, 1.3f * em}, texts::hot_spot);
+      const Box heirs =
+          board.text(below(stamp, 0.3f),
+                     fill(texts::heir_count,
+                          {{"count", change.neighbors}, {"node", model.names().node(change.node)}}),
+                     {.width = 1.15f * dial.radius, .is_bold = false});
+      if (!holds) offer(heirs, texts::swap_again, "split-nodes");
       break;
     }
   }

@@ -44,10 +44,11 @@ void draw_sheltered_group(const Drawing& drawing) {
   }
 }
 
-// Scissors say that a link can be cut, and where to tap.
-void draw_scissors(Board& board, Point at) {
+// Scissors say that a link can be cut. A phone's links are short, so there they keep to the tail.
+void draw_scissors(Board& board, const Route& link) {
   const ImU32 color = board.theme().text_soft;
-  const Pen::Scope placed = board.place(at, board.em() / 20);
+  const Point at = link.at(board.pick(0.4f, 0.7f * board.em() / link.length()));
+  const Pen::Scope placed = board.place(at, board.pick(1.f, 0.85f) * board.em() / 20);
   board.disc({}, 12.5f, {board.theme().region, board.hue(Color::down).fill, 1.5f});
   for (const float side : {-1.f, 1.f}) {
     board.line({{-4.5f * side, -7}, {2.6f * side, 2.4f}}, color, 1.8f);
@@ -75,7 +76,7 @@ void draw_fixed_link(const Drawing& drawing, Room& room, std::size_t index) {
   room.take(route);
   if (!is_cut) {
     if (board.shows(Part::secret) && outcome.spread.round() == 1 && board.allows(toggle.command))
-      draw_scissors(board, route.at(0.4f));
+      draw_scissors(board, route);
     return;
   }
   // The news got as far as the cut.

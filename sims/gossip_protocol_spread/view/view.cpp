@@ -99,7 +99,7 @@ class KeyLine {
   Box line_;
 };
 
-// The key has room for three entries, so it explains only what is in the scene.
+// The key has room for three entries. They stay the same until the run is over, and then explain its tree.
 void draw_key(const Drawing& drawing, const Box& line) {
   const auto& [board, plan, grid, outcome] = drawing;
   const float em = board.em();
@@ -113,7 +113,7 @@ void draw_key(const Drawing& drawing, const Box& line) {
     draw_branch(board, {sign->left_middle(), sign->right_middle()});
   }
   if (!is_small) return;
-  if (!outcome.settings.is_flood && outcome.spread.round() > 0 && !outcome.is_over()) {
+  if (!outcome.settings.is_flood && !outcome.is_over()) {
     if (const auto sign = key.add(texts::key_no_news, 1.6f))
       draw_small_envelope(board, sign->center(), 1.3f * em, Color::idle);
     return;

@@ -145,7 +145,9 @@ void draw_members(Board& board, const Outcome& outcome, const QuorumRows& rows) 
 
 // Whether the columns stand for the replicas. Otherwise, the rows are only lengths.
 bool has_column_per_replica(const Board& board, const Outcome& outcome) {
-  if (board.has_layout(Layout::design) || outcome.write != Progress::succeeded) return false;
+  if (outcome.write != Progress::succeeded) return false;
+  // A design's bars show what it can spare, until its test has two quorums to compare.
+  if (board.has_layout(Layout::design)) return outcome.has_both_quorums();
   // If the write used another W, the figure has that number beside its writer, and the story in its bar.
   const bool has_same_w = outcome.acknowledged_w == outcome.quorum.w;
   if (outcome.has_both_quorums()) return has_same_w || board.has_layout(Layout::calculator);

@@ -80,23 +80,21 @@ struct Replicas {
 
   void draw_reasons() const {
     const std::optional<Sale>& sale = outcome.sale;
-    int labels_left = is_figure ? count : 1;
     for (int node = 0; sale && node < count; ++node) {
       const Reason reason = reason_at(node, *sale);
       if (reason.words.empty()) continue;
       const bool is_shared = reason.color == Color::good;
-      // A check mark stands in for a label that has no room, or that the story has shown already.
+      // A check mark stands in for a label that has no room.
       const std::string words = fill(reason.words, {{"name", customer_name(sale->customer)}});
       const Anchor place = above(box_around(seats[node], radius), is_shared ? 1.25f : 0.7f);
       const bool fits = board.fits(words, pitch - 0.6f * board.em(), {.width = 1});
-      if (is_shared && (!fits || labels_left == 0)) {
+      if (is_shared && !fits) {
         draw_badge(board, Icon::check, {seats[node].x, envelopes_y}, 0.8f * board.em(),
                    Color::good);
         continue;
       }
       draw_label(board, place, words, reason.color, is_shared ? pitch - board.em() : 1.05f * pitch);
       if (!is_shared) return;
-      --labels_left;
     }
   }
 

@@ -24,7 +24,7 @@ constexpr CalculatorPlan wide_calculator{.radius = {54, 80},
                                          .has_lines_under_bars = false};
 constexpr CalculatorPlan narrow_calculator{.radius = {30, 30},
                                            .shelf_drop = -9,
-                                           .panel_height = {136, 184},
+                                           .panel_height = {136, 200},
                                            .bars_width = 232,
                                            .has_lines_under_bars = true};
 
@@ -83,11 +83,10 @@ Type draw_tolerances(Board& board, const Outcome& outcome, Box box) {
   return plain;
 }
 
-// The two fault tolerances, the verdict and its condition. A phone has the condition only while it is unmet.
+// The two fault tolerances, the verdict and its condition.
 void draw_guarantees(Board& board, const Outcome& outcome, Box box) {
   const Condition condition = condition_of(outcome);
-  const bool has_condition = condition.is_unmet || board.pick(true, false);
-  const float height = has_condition ? box.height : box.height / 0.8f;
+  const float height = box.height;
   const Type tolerance = draw_tolerances(board, outcome, cut_top(box, 0.47f * height));
   // The guarantee says nothing about availability, so it mustn't drown out a failure.
   const bool is_unavailable = outcome.up < outcome.quorum.w || outcome.up < outcome.quorum.r;
@@ -95,7 +94,6 @@ void draw_guarantees(Board& board, const Outcome& outcome, Box box) {
   if (outcome.quorum.consistent() && (is_unavailable || condition.is_unmet))
     verdict = {.size = tolerance.size, .is_bold = false};
   draw_readout(board, cut_top(box, 0.3f * height), guarantee_text(outcome.quorum), verdict);
-  if (!has_condition) return;
   Type note{.color = board.theme().text_soft, .is_bold = false};
   if (condition.is_unmet) note = {.color = board.hue(Color::write).text};
   draw_readout(board, box, board.fitting({condition.words, ""}, box.width, note), note);

@@ -275,8 +275,16 @@ Clusters::Rejection Clusters::rejection(Topology topology, std::size_t from, Nod
   return of(topology).role(node) == Role::replica ? Rejection::not_leader : Rejection::none;
 }
 
+// Twice the amount would look like both deposits together.
+std::int64_t Clusters::next_amount(std::size_t from) const {
+  const std::int64_t usual = rules_.amounts[from];
+  const std::size_t last = last_write_of(Topology::single_leader, from);
+  const bool follows_loss = rules_.holds_copies && last > 0 && single_.writes()[last - 1].lost;
+  return follows_loss ? usual + (usual + 1) / 2 : usual;
+}
+
 void Clusters::carry(Topology topology, std::size_t from, NodeId node) {
-  if (topology == Topology::single_leader) return deposit(topology, {rules_.amounts[from], from});
+  if (topology == Topology::single_leader) return deposit(topology, {next_amount(from), from});
   if (topology == Topology::leaderless) return carry_to_peer(from, node);
   const bool is_far = world_.regions && node != leaders[from];
   set_link_latency(multi_, multi_.client(from), node,

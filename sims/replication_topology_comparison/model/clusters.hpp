@@ -51,7 +51,6 @@ struct Rules {
   std::array<std::int64_t, 2> amounts{100,
                                       200};  // Ann's and Ben's. A lone client deposits the first.
 
-  bool operator==(const Rules&) const = default;
   bool do_quorums_overlap() const { return w + r > World::nodes; }
 };
 
@@ -186,6 +185,9 @@ class Clusters {
   /// The client's last leaderless write if it has yet to be sent to W live nodes, or 0.
   std::size_t unfinished_write(std::size_t from) const;
   Rejection rejection(Topology topology, std::size_t from, NodeId node) const;
+  /// What the client would take to the single leader. While copies are held, a deposit that follows a lost
+  /// one is half as large again, so that a balance tells which of the two a node has.
+  std::int64_t next_amount(std::size_t from) const;
   /// The client takes a deposit to a node that doesn't reject it. While copies are held, a
   /// leaderless client visits one node at a time.
   void carry(Topology topology, std::size_t from, NodeId node);

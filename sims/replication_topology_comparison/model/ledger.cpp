@@ -172,6 +172,11 @@ bool Ledger::is_behind(NodeId node) const {
   return clusters_.up(node) && std::any_of(entries_.begin(), entries_.end(), is_lacking);
 }
 
+bool Ledger::has_node_behind() const {
+  return std::any_of(World::all.begin(), World::all.end(),
+                     [this](NodeId node) { return is_behind(node); });
+}
+
 bool Ledger::has_diverged() const {
   const auto agree = [this](NodeId a, NodeId b) { return balance(a) == balance(b); };
   return !clusters_.moving(topology_) &&

@@ -48,6 +48,7 @@ class Ledger {
   bool has_latest(NodeId node) const;
   /// Whether the node is up but lacks a deposit that the database has kept.
   bool is_behind(NodeId node) const;
+  bool has_node_behind() const;
   /// Whether the live nodes' balances differ, although the database has nothing left to do.
   bool has_diverged() const;
   /// Whether the last write is unacknowledged, although the database has nothing left to do.

@@ -358,7 +358,6 @@ void ReplicationTopologyComparison::record_new_events(Milliseconds at) {
   }
   logged_.undecided = undecided;
   log_failover(at);
-  note_measurement();
 }
 
 }  // namespace microsims

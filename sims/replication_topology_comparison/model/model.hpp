@@ -6,7 +6,6 @@
 //                               ├─► Clusters (core) ──► Ledger ─┤                    ├─► goals, state()
 //   a row's trial ──────────────┘                               └─► TrialResults ────┘   and metrics
 
-#include <array>
 #include <bitset>
 #include <string>
 #include <vector>
@@ -70,8 +69,6 @@ class ReplicationTopologyComparison
   const std::optional<TrialKind>& trial() const { return trial_; }
   /// Only while there is a trial.
   TrialResults results() const { return results_of(*trial_, protocol_); }
-  /// What a row's last finished trial found, unless a setting or a crash has changed its conditions since.
-  std::optional<TrialResults> measurement(TrialKind kind) const;
   /// The choice that sets the condition which a row's ratings depend on.
   const Control& switch_of(TrialKind kind) const;
   /// Whether it has acknowledged one of the reader's own writes in this run.
@@ -121,20 +118,6 @@ class ReplicationTopologyComparison
   struct Health {
     std::bitset<World::nodes> down{};
     NodeId leader = 0;  // in the single-leader database
-
-    bool operator==(const Health&) const = default;
-  };
-  /// All that a trial's results depend on.
-  struct TrialConditions {
-    World::Site site;
-    Rules rules;
-    Health health;
-
-    bool operator==(const TrialConditions&) const = default;
-  };
-  struct Measurement {
-    TrialConditions conditions;
-    TrialResults results;
   };
 
   explicit ReplicationTopologyComparison(distributed::Generator rng);
@@ -152,8 +135,7 @@ class ReplicationTopologyComparison
   Health health() const;
   void set_up(NodeId node, bool up);
   void start_trial(TrialKind kind, const Health& health);
-  TrialConditions conditions_of(TrialKind kind) const;
-  void note_measurement();
+  Rules rules_for(TrialKind kind) const;
   void leave_trial();
 
   /// What has already been logged about the current clusters.
@@ -170,7 +152,6 @@ class ReplicationTopologyComparison
   Rules rules_;
   Logged logged_;
   std::optional<TrialKind> trial_;
-  std::array<std::optional<Measurement>, all_trials.size()> measurements_;
   enum class Leaders { alone, wait } two_leaders_ = Leaders::alone;
   enum class Reads { own_writes, stale } reads_see_ = Reads::own_writes;
   enum class City { tokyo, new_york } ben_in_ = City::tokyo;

@@ -70,43 +70,24 @@ const Control& ReplicationTopologyComparison::switch_of(TrialKind kind) const {
   return *controls_.find(texts::switch_of(kind).id);
 }
 
-ReplicationTopologyComparison::TrialConditions ReplicationTopologyComparison::conditions_of(
-    TrialKind kind) const {
-  TrialConditions conditions{World::Site::one_city, rules_, health()};
-  if (kind == TrialKind::geography)
-    conditions.site = ben_in_ == City::tokyo ? World::Site::tokyo : World::Site::new_york;
-  Rules& rules = conditions.rules;
+Rules ReplicationTopologyComparison::rules_for(TrialKind kind) const {
+  Rules rules = rules_;
   rules.holds_copies = false;
   rules.allows_stale_reads = kind == TrialKind::reads && reads_see_ == Reads::stale;
   rules.leaders_wait = kind == TrialKind::latency && two_leaders_ == Leaders::wait &&
                        rules.replication == Replication::asynchronous;
-  // No other trial has a conflict, so a new policy doesn't outdate its results.
-  if (kind != TrialKind::conflicts) rules.policy = Rules{}.policy;
-  return conditions;
+  return rules;
 }
 
 void ReplicationTopologyComparison::start_trial(TrialKind kind, const Health& health) {
-  const TrialConditions conditions = conditions_of(kind);
   World world = world_;
   world.regions = false;
-  world.site = conditions.site;
-  use_clusters(world, conditions.rules, health);
+  world.site = World::Site::one_city;
+  if (kind == TrialKind::geography)
+    world.site = ben_in_ == City::tokyo ? World::Site::tokyo : World::Site::new_york;
+  use_clusters(world, rules_for(kind), health);
   trial_ = kind;
-  measurements_[static_cast<std::size_t>(kind)].reset();
   act([&] { send_requests(kind, protocol_); });
-}
-
-void ReplicationTopologyComparison::note_measurement() {
-  if (!trial_) return;
-  const TrialResults found = results();
-  if (are_decided(found))
-    measurements_[static_cast<std::size_t>(*trial_)] = {conditions_of(*trial_), found};
-}
-
-std::optional<TrialResults> ReplicationTopologyComparison::measurement(TrialKind kind) const {
-  const std::optional<Measurement>& last = measurements_[static_cast<std::size_t>(kind)];
-  if (!last || last->conditions != conditions_of(kind)) return std::nullopt;
-  return last->results;
 }
 
 void ReplicationTopologyComparison::leave_trial() {

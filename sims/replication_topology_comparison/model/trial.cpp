@@ -42,8 +42,6 @@ TrialResult result_of(TrialKind trial, const Clusters& clusters, Topology topolo
     return result;
   }
   result.ending = ending_of_writes(trial, clusters, topology);
-  if (result.ending == TrialResult::overwritten)
-    result.lost_dollars = Ledger{clusters, topology}.total(DepositFate::lost);
   if (!is_timed(trial)) return result;
   const std::vector<WriteRecord>& writes = clusters.of(topology).writes();
   result.wait = clusters.now() - writes.back().sent_at;
@@ -53,8 +51,10 @@ TrialResult result_of(TrialKind trial, const Clusters& clusters, Topology topolo
   return result;
 }
 
-// "Low" promises that nothing is faster, and "Medium" that Single-Leader is.
-bool contradicts_latency_rating(const TrialResults& results, Topology topology) {
+// "Low" promises that nothing is faster, and "Medium" that Single-Leader is. Two leaders that don't wait
+// for each other can be slower only by their distance, which says nothing about the design.
+bool contradicts_latency_rating(const Rules& rules, const TrialResults& results,
+                                Topology topology) {
   const auto wait_in = [&](Topology each) {
     return results[static_cast<std::size_t>(each)].latency;
   };
@@ -62,15 +62,18 @@ bool contradicts_latency_rating(const TrialResults& results, Topology topology) 
   const bool is_single_beaten =
       wait_in(Topology::multi_leader) < single || wait_in(Topology::leaderless) < single;
   if (topology == Topology::single_leader) return is_single_beaten;
-  return !is_single_beaten && wait_in(topology) == single;
+  if (is_single_beaten) return false;
+  if (topology == Topology::multi_leader && !rules.leaders_wait) return true;
+  return wait_in(topology) == single;
 }
 
-bool contradicts_rating(TrialKind trial, const TrialResults& results, Topology topology) {
+bool contradicts_rating(TrialKind trial, const Rules& rules, const TrialResults& results,
+                        Topology topology) {
   const TrialResult& result = results[static_cast<std::size_t>(topology)];
   const bool is_single = topology == Topology::single_leader;
   switch (trial) {
     case TrialKind::latency:
-      return contradicts_latency_rating(results, topology);
+      return contradicts_latency_rating(rules, results, topology);
     case TrialKind::reads:
       // "High" promises that nodes share the reads. Two leaders in turn aren't sharing them.
       return !result.has_waited_for_failover && (result.busiest < Clusters::reads) == is_single;
@@ -110,7 +113,7 @@ TrialResults results_of(TrialKind trial, const Clusters& clusters) {
   }
   for (const Topology topology : all_topologies) {
     results[static_cast<std::size_t>(topology)].contradicts_rating =
-        contradicts_rating(trial, results, topology);
+        contradicts_rating(trial, clusters.rules(), results, topology);
   }
   return results;
 }

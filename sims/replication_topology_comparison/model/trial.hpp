@@ -37,7 +37,6 @@ struct TrialResult {
   Time latency = 0;  // of the first timed write, once it is acknowledged
   Time wait = 0;     // the same, or how long a pending write has taken so far
   int busiest = 0;   // how many reads the busiest node has served
-  std::int64_t lost_dollars = 0;
   bool has_waited_for_failover = false;
   bool contradicts_rating = false;
 

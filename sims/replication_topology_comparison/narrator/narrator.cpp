@@ -221,6 +221,8 @@ std::string conditions_of_ratings(const Comparison& model) {
   if (leaderless.contradicts_rating) of_others = of_leaderless;
   if (leaderless.ending == TrialResult::merged) of_others = texts::found_merged;
   if (multi.contradicts_rating) of_others = of_multi;
+  if (kind == TrialKind::latency && multi.contradicts_rating && multi.latency > single.latency)
+    return texts::assumes_same_distance;
   if (!single.contradicts_rating) return of_others;
   if (kind == TrialKind::geography) return joined(of_single, of_others);
   if (kind == TrialKind::latency && model.clusters().copies_needed(Topology::single_leader) > 1)

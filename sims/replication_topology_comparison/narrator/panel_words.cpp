@@ -138,30 +138,16 @@ std::string duration_text(Time time) {
   return ms < 1000 ? ms_text(ms) : seconds_text(ms / 1000);
 }
 
-std::string measurement_text(const ReplicationTopologyComparison& model, TrialKind kind) {
-  const std::optional<TrialResults> results = model.measurement(kind);
-  if (!results) return {};
-  const auto value_of = [kind](const TrialResult& result) -> std::string {
-    if (result.is_blocked()) return "–";
-    if (is_timed(kind)) return duration_text(result.latency);
-    return kind == TrialKind::reads ? number_text(result.busiest)
-                                    : dollars_text(result.lost_dollars);
-  };
-  const auto& [single, multi, leaderless] = *results;
-  return fill(texts::measurements[static_cast<std::size_t>(kind)],
-              {{"single", value_of(single)},
-               {"multi", value_of(multi)},
-               {"leaderless", value_of(leaderless)}});
-}
-
 PanelWords panel_words(const ReplicationTopologyComparison& model, Topology topology) {
   const Clusters& clusters = model.clusters();
   const Ledger ledger{clusters, topology};
   const std::optional<TrialKind>& trial = model.trial();
   const TrialResult result =
       trial ? model.results()[static_cast<std::size_t>(topology)] : TrialResult{};
-  const PanelTexts chosen = trial ? texts_for_trial(*trial, clusters, topology, ledger, result)
-                                  : texts_for_deposits(clusters, topology, ledger);
+  PanelTexts chosen = trial ? texts_for_trial(*trial, clusters, topology, ledger, result)
+                            : texts_for_deposits(clusters, topology, ledger);
+  // "No loss" beside a stale replica needs its explanation.
+  if (chosen.tone == Tone::good && ledger.has_node_behind()) chosen.reason = texts::why_survived;
   const bool is_reading = trial == TrialKind::reads;
   const auto filled = [&](Text text) {
     return fill(text,

@@ -23,10 +23,6 @@ struct PanelWords {
 /// The result of the trial on screen, or else what has become of the reader's deposits.
 PanelWords panel_words(const ReplicationTopologyComparison& model, Topology topology);
 
-/// What a row's test last measured, in the order of the panels: "20 ms / 52 ms / 28 ms". Empty if
-/// there is no current measurement.
-std::string measurement_text(const ReplicationTopologyComparison& model, TrialKind kind);
-
 /// "20 ms", or "2 s" for a long time.
 std::string duration_text(Time time);
 

@@ -69,12 +69,6 @@ SceneSummary scene_summary(const ReplicationTopologyComparison& model) {
   if (!crashes.empty()) summary.items.push_back(crashes);
   for (const Topology topology : all_topologies)
     summary.items.push_back(panel_summary(model, topology));
-  for (const TrialKind kind : all_trials) {
-    const std::string measured = measurement_text(model, kind);
-    if (measured.empty() || model.trial() == kind) continue;
-    const Text row = texts::scores[static_cast<std::size_t>(kind)].label;
-    summary.items.push_back(as_sentence(labeled(row, measured)));
-  }
   summary.items.push_back(fill(texts::panels, {{"topology", title_of(model.topology())}}));
   return summary;
 }

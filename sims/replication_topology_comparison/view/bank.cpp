@@ -252,6 +252,11 @@ class Bank : Diagram {
                   .destination = seats_[node],
                   .deliver = board_.action_for({phrase({"deliver-", node + 1}), {}}),
                   .drop_side = {}};
+    // A row of envelopes has no room for chips, so each one says what a touch does.
+    if (shape_ == Shape::tree && board_.offers(copy.deliver.command)) {
+      const std::string offer = fill(texts::deliver_amount, {{"amount", copy.label}});
+      copy.label = board_.fitting({offer, texts::deliver, copy.label}, nodes_.pitch - 1.5f * em_);
+    }
     if (const std::uint32_t write = database_.version(*source))
       copy.color = color_of(clusters_.deposits(topology_)[write - 1].client);
     if (!clusters_.siblings(topology_, *source).empty()) copy.color = Color::down;
@@ -531,15 +536,20 @@ class Bank : Diagram {
     draw_stamp(board_, place_of(verdict), verdict.headline, is_good ? Color::good : Color::bad);
   }
 
+  std::string deposit_label(std::size_t client) const {
+    const bool is_next = has_recovery_ && holds_deposit(client);
+    return deposit_text(is_next ? clusters_.next_amount(client) : receipts_[client].amount);
+  }
+
   Box deposit_box(std::size_t client) const {
-    const Point size = envelope_size(board_, deposit_text(receipts_[client].amount));
+    const Point size = envelope_size(board_, deposit_label(client));
     return Box::around(side_of(client)(client_.deposit), size.x, size.y);
   }
 
   void draw_deposit(std::size_t client) const {
     const Receipt& receipt = receipts_[client];
     const Point at = deposit_box(client).center();
-    const std::string label = deposit_text(receipt.amount);
+    const std::string label = deposit_label(client);
     if (receipt.is_gone && !(has_recovery_ && holds_deposit(client))) {
       draw_dropped_envelope(board_, at, label);
     } else if (holds_deposit(client)) {

@@ -68,7 +68,7 @@ void draw_design(Board& board, const ReplicationTopologyComparison& model) {
   if (plan.is_tight && !model.clusters().of(chosen).writes().empty()) {
     // Any choice clears an attack away.
     draw_chip(board, inside(board.bounds(), Side::below, 0.6f, Flush::start),
-              {texts::redesign, {{"topology", Value{id_of(chosen)}}}});
+              {texts::redesign, {{"topology", Value{id_of(chosen)}}}, Color::read});
     return;
   }
   for (const Topology topology : all_topologies) {

@@ -408,8 +408,10 @@ class Panel : Diagram {
     Box rest = foot();
     const bool has_small_tokens = radius_ < 1.5f * em_;  // with room for only their numbers
     const bool is_blocked = trial_ && model_.results()[static_cast<int>(topology_)].is_blocked();
-    const bool needs_balances =
-        has_small_tokens && !has_bar && !is_blocked && !database_.writes().empty();
+    // A range that starts at $0 would seem to contradict "No loss", so the reason counts the copies instead.
+    const bool counts_copies = tone == Tone::good && ledger_.has_node_behind();
+    const bool needs_balances = has_small_tokens && !has_bar && !is_blocked && !counts_copies &&
+                                !database_.writes().empty();
     if (needs_balances) draw_balances(cut_top(rest, 1.25f * em_).center());
     // Where nothing is missing, the total would only repeat the balances.
     const bool is_repetition = needs_balances && tone == Tone::plain;

@@ -1,6 +1,5 @@
 // The scorecard, whose rows are buttons that run their tests, and the switch of the test on screen.
 
-#include "replication_topology_comparison/narrator/panel_words.hpp"
 #include "replication_topology_comparison/view/figure.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -9,23 +8,7 @@ namespace {
 
 using namespace cast;
 
-// The longest wording of what the row's test measured that fits between its name and the row's end.
-void draw_measurement(Board& board, const ReplicationTopologyComparison& model, TrialKind kind,
-                      const Box& room) {
-  const std::string values = topology_sim::measurement_text(model, kind);
-  if (values.empty()) return;
-  const Control& condition = model.switch_of(kind);
-  std::string position;
-  for (const Option& option : condition.options) {
-    if (option.id == condition.chosen()) position = option.label;
-  }
-  const std::string in_full =
-      fill(texts::measured_under, {{"values", values}, {"condition", position}});
-  const Type type{.align = Align::right, .is_bold = false};
-  board.text(room.right_middle(), board.fitting({in_full, values, ""}, room.width, type), type);
-}
-
-// A band with the row's name and what its test measured, above the three ratings.
+// A band with the row's name, above the three ratings.
 void draw_score_row(Board& board, const ReplicationTopologyComparison& model, TrialKind kind,
                     const Box& row) {
   const texts::Score& score = texts::scores[static_cast<std::size_t>(kind)];
@@ -44,10 +27,7 @@ void draw_score_row(Board& board, const ReplicationTopologyComparison& model, Tr
               {0, accent, 0.11f * em});
 
   const Point start = Point{band.left_middle()} + Point{1.5f * em, 0};
-  const Box name = board.text(start, score.label, {.color = accent, .align = Align::left});
-  draw_measurement(
-      board, model, kind,
-      {name.right() + em, band.y, band.right() - name.right() - 1.5f * em, band.height});
+  board.text(start, score.label, {.color = accent, .align = Align::left});
   for (const Topology topology : all_topologies) {
     const Text rating = score.ratings[static_cast<int>(topology)];
     const Box cell = third_of(ratings, topology, board.pick(14.f, 4.f));
@@ -90,7 +70,7 @@ void draw_segments(Board& board, const Control& control, const Box& strip) {
 }  // namespace
 
 void draw_scorecard(Board& board, const ReplicationTopologyComparison& model, Box& area) {
-  const float pitch = board.stretch(board.pick(Stretch{45, 62}, Stretch{34, 45}));
+  const float pitch = board.stretch(board.pick(Stretch{45, 62}, Stretch{34, 50}));
   Box rest = cut_bottom(area, pitch * static_cast<float>(all_trials.size()));
   for (const TrialKind kind : all_trials) draw_score_row(board, model, kind, cut_top(rest, pitch));
 }

@@ -70,8 +70,9 @@ struct Picture {
     if (has_rivals) draw_sides(board, outcome, seats());
     for (const auto& [a, b] : links_among(outcome.settings.nodes())) draw_link_between(a, b);
     const bool has_room = !has_receipt || (is_figure && !five && !plan.legend);
-    // The story's sentences name that network, but the figure's status line may have moved on.
-    const bool names_power_cut = is_figure && !outcome.nodes_in(Role::down).empty();
+    // The fencing step's sentences name that network. Elsewhere, the words may have moved on.
+    const bool names_power_cut =
+        (is_figure || shows_copies) && !outcome.nodes_in(Role::down).empty();
     if (names_power_cut) draw_legend(plan.power_legend, texts::separate_network, Color::conflict);
     if (has_room && !(names_power_cut && plan.legend)) label_heartbeats();
     for (const int client : {0, 1}) draw_writer(client);
@@ -638,10 +639,11 @@ struct Picture {
   // Under each balance, what last-write-wins will compare. Returns the row's bounds.
   Box draw_timestamps(const Box& values) const {
     const Box row = Box::around(Point{values.bottom_middle()} + Point{0, 0.6f * em}, 0, 1.2f * em);
+    board.line({row.top_middle(), row.bottom_middle()}, board.theme().text_soft, 1.5f);
     for (const int client : {0, 1}) {
       if (outcome.node_of(client).log.empty()) continue;
       const std::string time = timestamp_text(outcome.node_of(client).written_at);
-      draw_note(board, beside(row, client == 0 ? Side::left : Side::right, 0.5f),
+      draw_note(board, beside(row, client == 0 ? Side::left : Side::right, 0.7f),
                 fill(texts::written_at, {{"time", time}}));
     }
     return row;

@@ -74,8 +74,10 @@ bool is_reached(const Canvas& canvas, const Command& command) {
 void explain(Canvas& canvas, const Box& box, std::string_view why) {
   if (why.empty() || canvas.for_print()) return;
   const Thing thing{canvas.input().unnamed_key("explain"), box};
-  if (canvas.input().reach({thing.key, box, Area::Layer::backdrop}).clicked)
-    refuse(canvas, thing, why);
+  const Interaction touch = canvas.input().reach({thing.key, box, Area::Layer::backdrop});
+  if (touch.clicked) refuse(canvas, thing, why);
+  // A drag that starts here may be a stroke that cuts something else.
+  if (touch.dropped) refuse_idle_stroke(canvas, thing, why);
 }
 
 }  // namespace microsims::touch

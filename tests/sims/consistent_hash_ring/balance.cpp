@@ -38,24 +38,62 @@ const play::Merging balance_merging{"consistent-hash-ring", "balance", balancing
 
 TEST_CASE("Only swaps across the ring give each node's arcs two heirs",
           "[consistent-hash-ring][puzzles]") {
+  const char* const swaps[] = {"",         "swap-1-2", "swap-1-3", "swap-1-4",
+                               "swap-2-3", "swap-2-4", "swap-3-4"};
   int tests_won = 0;
-  int tests_lost = 0;
-  play::search_puzzle(*find_sim("consistent-hash-ring"), "balance", [&](const auto& ending) {
-    if (!ending.is_won() && ending.status.key != balance_words::balance_one_heir) return;
-    const auto& ring = dynamic_cast<const ConsistentHashRing&>(ending.model);
-    CHECK(ring.outcome().change.neighbors == (ending.is_won() ? 2 : 1));
-    CHECK(ring.sample().gains[ring.sample().busiest] > 0);
-    ++(ending.is_won() ? tests_won : tests_lost);
-    if (!ending.is_won()) return;
-    CHECK(ring.outcome().swaps == max_swaps);
-    const distributed::Ring& design = ring.compared_change().before;
-    for (const distributed::Node& node : design.nodes()) {
-      const auto points = design.points_of(node.id);
-      const double apart = distributed::Ring::degrees(points[1] - points[0]);
-      CHECK((apart > 130 && apart < 230));
+  for (const char* first : swaps) {
+    for (const char* second : swaps) {
+      Session session{*find_sim("consistent-hash-ring"), 1};
+      play::open_task(session, "balance");
+      play::moves(session, "place-4=360 place-3=270 remove-node-1 split-nodes");
+      for (const std::string_view swap : {first, second}) {
+        if (!swap.empty()) play::moves(session, swap);
+      }
+      const Text verdict = play::moves(session, "remove-worst ...");
+      const bool is_won = verdict == balance_words::balance_result;
+      const auto& ring = play::model_of<ConsistentHashRing>(session);
+      CHECK(ring.outcome().change.neighbors == (is_won ? 2 : 1));
+      CHECK(ring.sample().gains[ring.sample().busiest] > 0);
+      if (!is_won) {
+        CHECK(verdict == balance_words::balance_one_heir);
+        continue;
+      }
+      ++tests_won;
+      CHECK(ring.outcome().swaps == max_swaps);
+      const distributed::Ring& design = ring.compared_change().before;
+      for (const distributed::Node& node : design.nodes()) {
+        const auto points = design.points_of(node.id);
+        const double apart = distributed::Ring::degrees(points[1] - points[0]);
+        CHECK((apart > 130 && apart < 230));
+      }
     }
-  });
-  if (!MICROSIMS_SANITIZED) CHECK((tests_won > 0 && tests_lost > 10 * tests_won));
+  }
+  CHECK(tests_won == 2);
+}
+
+TEST_CASE("A failed test takes back only the swaps", "[consistent-hash-ring]") {
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    play::Figure figure{"consistent-hash-ring", "", size};
+    figure.start_goal(2);
+    figure.use("place-4=360,place-3=270,remove-node-1,split-nodes,swap-1-2,swap-3-4,remove-worst");
+    figure.settle();
+    CHECK_FALSE(figure.verdict().is_final());
+    CHECK(figure.shows(balance_words::swap_again));
+    figure.tap("split-nodes");
+    figure.use("swap-1-3,swap-2-4,remove-worst");
+    figure.settle();
+    CHECK(figure.has_won());
+  }
+}
+
+TEST_CASE("The history counts the same keys as the picture", "[consistent-hash-ring]") {
+  Session session{*find_sim("consistent-hash-ring"), 1};
+  play::open_task(session, "balance");
+  play::moves(session, "place-4=360 ...");
+  const auto& ring = play::model_of<ConsistentHashRing>(session);
+  for (const Mark& mark : ring.record().marks()) CHECK(mark.id != "key-moved");
+  CHECK(ring.record().marks().back().words ==
+        fill(balance_words::keys_moved, {{"count", ring.sample().moved}, {"all", max_keys}}));
 }
 
 TEST_CASE("No single drag balances the ring", "[consistent-hash-ring]") {

@@ -89,8 +89,8 @@ TEST_CASE("Names set the counts, and their hashes are the positions", "[consiste
 
 TEST_CASE("Names go on with the author's numbering, and never repeat", "[consistent-hash-ring]") {
   for (const auto& [list, next] : {std::pair{"db-08,db-09,db-01", "db-10"},
-                                   {"paris, rome, oslo,", "node-4"},
-                                   {"node-7,b,c", "node-8"},
+                                   {"paris, rome, oslo,", "n4"},
+                                   {"n7,b,c", "n8"},
                                    {"10.0.0.1,10.0.0.2,10.0.0.3", "10.0.0.4"}}) {
     Names names;
     CHECK(problem_with_names(list, 3, 8).empty());

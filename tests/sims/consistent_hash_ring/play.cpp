@@ -116,6 +116,21 @@ TEST_CASE("From the first screen, keys change owners as a dragged node passes th
   }
 }
 
+TEST_CASE("Dragging a node that can't move says which ones can", "[consistent-hash-ring]") {
+  HeldRing ring{"?task=balance", play::laptop_figure};
+  const cast::Point center = ring.center_of("follow-key");
+  const float orbit = (cast::Point{ring.center_of("place-3")} - center).length();
+  Pointer& pointer = ring.watched.scene.pointer(scene_pane);
+  ring.watched.point(cast::polar(center, orbit, 0));  // A is at 90°
+  pointer.press();
+  ring.watched.frame();
+  ring.watched.point(center);
+  ring.look();
+  pointer.release();
+  CHECK(ring.watched.frame().empty());
+  CHECK(pointer.gestures.refusal.words == figure_words::only_glowing_move.view());
+}
+
 TEST_CASE("A tap lifts a node and shows its own chip, until the next move",
           "[consistent-hash-ring]") {
   for (const ImVec2 size : figure_boards) {

@@ -79,7 +79,7 @@ TEST_CASE("The specified labels and the chart are in the scene at every size",
   for (const ImVec2 size : play::scene_sizes) {
     const std::string text = play::scene_text(*session, size);
     CHECK(std::count(text.begin(), text.end(), '?') == 11);
-    for (const Text label : {texts::down, texts::key_fresh, texts::key_spread, texts::key_first})
+    for (const Text label : {texts::down, texts::key_fresh, texts::key_spread, texts::key_no_news})
       CHECK(play::scene_shows(*session, label, size));
     CHECK(play::scene_shows(
         *session, fill(texts::counter, {{"round", 0}, {"informed", 0}, {"live", 11}}), size));

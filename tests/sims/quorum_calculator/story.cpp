@@ -217,6 +217,21 @@ TEST_CASE("The picture says why a design failed", "[quorum-calculator][puzzles]"
   check("n=7,w=4,r=4", texts::survive_result, {fill(texts::least_overlap, {{"sum", 8}})});
 }
 
+TEST_CASE("The winning design marks all four replicas that are in both quorums",
+          "[quorum-calculator][puzzles]") {
+  play::Figure figure{"quorum-calculator", "", play::laptop_figure};
+  figure.start_goal(2);
+  figure.use("n=7,w=4,r=4");
+  figure.attack();
+  const std::vector<std::string> labels = figure.labels();
+  CHECK(std::count(labels.begin(), labels.end(), texts::in_both.view()) == 4);
+}
+
+TEST_CASE("The verdict has its condition on a phone too", "[quorum-calculator]") {
+  play::Figure figure{"quorum-calculator", "", play::phone_figure};
+  CHECK(figure.shows(texts::condition_acknowledged));
+}
+
 TEST_CASE("A link from when seven replicas were the most opens the design puzzle",
           "[quorum-calculator]") {
   for (const char* run : {"", "&at=0", "&do=n=6@0&at=1"}) {

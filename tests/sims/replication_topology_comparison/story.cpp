@@ -115,6 +115,23 @@ TEST_CASE("The crash step is lost and then kept, and its picture says why",
                         {"crash", no_copy, texts::crash_lost_again, {texts::took_over_without}}});
 }
 
+TEST_CASE("The deposit that survives can't be taken for the lost one, or for both",
+          "[replication-topology-comparison][tasks]") {
+  for (const auto& [first, second] : {std::pair{100, 150}, {250, 375}, {499, 749}}) {
+    const auto session = play::open(comparison_sim(), phrase({"?deposit=", first, "&task=crash"}));
+    play::moves(*session, "node-1=false ... node-4=false ...");
+    CHECK(play::scene_shows(*session, fill(texts::deposit, {{"amount", dollars_text(second)}})));
+    play::moves(*session, "ann-to-2 ...");
+    CHECK(play::scene_shows(*session,
+                            fill(texts::deliver_amount, {{"amount", dollars_text(second)}})));
+    CHECK(play::moves(*session, "deliver-3 ... node-1=true ... node-2=false ...") ==
+          texts::crash_result);
+    const Ledger ledger = banks_in(session->model()).ledger(Topology::single_leader);
+    CHECK(ledger.total(DepositFate::lost) == first);
+    CHECK(ledger.balance(0) == second);
+  }
+}
+
 TEST_CASE("The crash step takes five moves, of three kinds, and luck rarely finds them",
           "[replication-topology-comparison][puzzles]") {
   const play::Proof proof = play::search_puzzle(comparison_sim(), "crash", [](const auto& ending) {

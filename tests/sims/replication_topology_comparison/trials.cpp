@@ -188,6 +188,7 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::found_stalled, has_stalled && single.latency > 2000000},
       {texts::assumes_no_waiting, given.waits() && single.latency > peers.latency},
       {texts::assumes_leaders_wait, single.latency == multi.latency},
+      {texts::assumes_same_distance, single.latency < multi.latency},
       {texts::assumes_leader_reads, given.is_switched && single.busiest == peers.busiest},
       {texts::assumes_shared_reads, multi.busiest >= 10},
       {texts::assumes_spare_nodes, peers.busiest >= 10 && given.count() == 3},
@@ -221,15 +222,12 @@ std::vector<bool> marks_in(const play::Figure& figure) {
   return marks;
 }
 
-// The lines of text from the scorecard's first row down, without the measurements beside the rows' names.
+// The lines of text from the scorecard's first row down.
 std::vector<std::string> scorecard_labels(const play::Figure& figure) {
   const auto first = std::ranges::find(figure.drawn(), texts::score_write_latency.view(),
                                        &Canvas::OccupiedArea::words);
   REQUIRE(first != figure.drawn().end());
-  std::vector<std::string> labels = figure.labels({0, first->box.y, 10000, 10000});
-  std::erase_if(labels,
-                [](const std::string& label) { return label.find(" / ") != std::string::npos; });
-  return labels;
+  return figure.labels({0, first->box.y, 10000, 10000});
 }
 
 std::vector<std::string> textbook_scorecard() {
@@ -397,31 +395,25 @@ TEST_CASE("Leaders that wait for each other take a second round trip, and need e
              play::HasSentence(texts::found_blocked, {{"names", texts::topology_multi_leader}}));
 }
 
-TEST_CASE("The scorecard keeps each measurement for as long as its conditions hold",
+TEST_CASE("Leaders that don't wait never confirm Multi-Leader's write latency",
           "[replication-topology-comparison][trials]") {
-  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
-    play::Figure figure{scorecard_sim, "", size};
-    const auto measurements_after = [&figure](const char* moves) {
-      figure.use(moves);
-      figure.settle();
-      std::vector<std::vector<int>> numbers;
-      for (const std::string& label : figure.labels()) {
-        if (label.find(" / ") != std::string::npos)
-          numbers.push_back(play::whole_numbers_in(label));
-      }
-      return numbers;
-    };
-    using Rows = std::vector<std::vector<int>>;
-    for (const char* row : {"test-latency", "test-reads", "test-conflicts"})
-      measurements_after(row);
-    CHECK(measurements_after("test-geography") ==
-          Rows{{20, 20, 28}, {10, 5, 6}, {0, 100, 100}, {180, 20, 28}});
-    CHECK(measurements_after("simulate-write,conflicts=merge") ==
-          Rows{{20, 20, 28}, {10, 5, 6}, {180, 20, 28}});
-    CHECK(measurements_after("node-2=false").empty());
-    CHECK(measurements_after("node-2=true").size() == 3);
-    CHECK(measurements_after("w=2").empty());
-  }
+  play::Figure figure{scorecard_sim, ""};
+  figure.use("node-1=false");
+  figure.settle();
+  figure.use("test-latency");
+  figure.settle();
+  CHECK(figure.said() == texts::assumes_same_distance.view());
+  CHECK(marks_in(figure) == std::vector{false, true, false});
+}
+
+TEST_CASE("A stale replica doesn't seem to contradict a result without loss",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim, "?node-1=false&test=conflicts", play::phone_figure};
+  figure.settle();
+  CHECK(topology_sim::panel_words(comparison_in(figure), Topology::multi_leader).reason ==
+        fill(texts::why_survived, {{"copies", 3}, {"live", 4}}));
+  CHECK_FALSE(figure.shows(
+      fill(texts::balance_range, {{"least", dollars_text(0)}, {"most", dollars_text(300)}})));
 }
 
 TEST_CASE("A node with two versions shows both", "[replication-topology-comparison][trials]") {

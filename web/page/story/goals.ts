@@ -58,6 +58,8 @@ export class GoalCard {
   );
   /** The goal that the reader has skipped ahead to, in place of the engine's offer. */
   private skippedTo: number | undefined;
+  /** The first goal as it stood when it was met. The engine judges only the figure as it is now. */
+  private met: Goals['experiment'];
 
   constructor(
     private readonly story: StoryNarrator,
@@ -87,7 +89,15 @@ export class GoalCard {
     setHidden(this.element, !goals || isInTask);
     if (goals?.started !== undefined) this.skippedTo = undefined;
     if (isInTask && hadFocus) focusHeading();
-    if (goals && !isInTask) this.showCard(goals);
+    if (!goals?.experiment) this.met = undefined;
+    if (goals?.experiment?.state === 'won') this.met = goals.experiment;
+    if (goals && !isInTask) this.showCard({ ...goals, experiment: this.met ?? goals.experiment });
+  }
+
+  /** Starting the first goal again brings back its task. */
+  private start(index: number): void {
+    this.met = undefined;
+    this.story.startGoal(index);
   }
 
   private showCard(goals: Goals): void {
@@ -116,7 +126,7 @@ export class GoalCard {
         button.ariaCurrent = index === goals.started ? 'true' : null;
         if (index === shown && !goals.experiment)
           button.append(element('span', { className: 'goal-start' }, say('goal_start')));
-        button.onclick = () => this.story.startGoal(index);
+        button.onclick = () => this.start(index);
       },
     );
   }
@@ -159,7 +169,7 @@ export class GoalCard {
     };
     const other = { label: say('goal_another'), sign: '›', run: skip };
     if (shown === undefined) return [this.story.wayOnFromGoal(goals), other];
-    return [{ label: say('goal_start'), run: () => this.story.startGoal(shown) }, other];
+    return [{ label: say('goal_start'), run: () => this.start(shown) }, other];
   }
 
   private buttonsOfExperiment(goals: Goals): GoalButton[] {
