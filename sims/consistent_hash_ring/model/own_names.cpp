@@ -137,7 +137,7 @@ std::size_t Names::set_keys(std::string_view list) {
   keys_.reset();
   const std::vector<std::string> given = names_in(list);
   if (given.empty()) return 0;
-  keys_ = std::make_shared<const std::vector<std::string>>(continued(given, "k", max_keys));
+  keys_ = std::make_shared<const std::vector<std::string>>(continued(given, "item-", max_keys));
   const auto start_of = [](const std::string& name) { return name.substr(0, short_key_length); };
   keys_differ_at_start_ = !if_distinct(own_keys().first(max_named_keys), start_of).empty();
   return given.size();

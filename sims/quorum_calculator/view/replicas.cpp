@@ -80,6 +80,8 @@ struct Replicas {
 
   void draw_reasons() const {
     const std::optional<Sale>& sale = outcome.sale;
+    // A task has at most two labels, and labeling only some of the shared replicas would miscount them.
+    const bool labels_shared = is_figure || outcome.overlap.size() <= 2;
     for (int node = 0; sale && node < count; ++node) {
       const Reason reason = reason_at(node, *sale);
       if (reason.words.empty()) continue;
@@ -88,7 +90,7 @@ struct Replicas {
       const std::string words = fill(reason.words, {{"name", customer_name(sale->customer)}});
       const Anchor place = above(box_around(seats[node], radius), is_shared ? 1.25f : 0.7f);
       const bool fits = board.fits(words, pitch - 0.6f * board.em(), {.width = 1});
-      if (is_shared && !fits) {
+      if (is_shared && !(fits && labels_shared)) {
         draw_badge(board, Icon::check, {seats[node].x, envelopes_y}, 0.8f * board.em(),
                    Color::good);
         continue;

@@ -24,7 +24,7 @@ constexpr CalculatorPlan wide_calculator{.radius = {54, 80},
                                          .has_lines_under_bars = false};
 constexpr CalculatorPlan narrow_calculator{.radius = {30, 30},
                                            .shelf_drop = -9,
-                                           .panel_height = {136, 200},
+                                           .panel_height = {136, 194},
                                            .bars_width = 232,
                                            .has_lines_under_bars = true};
 

@@ -77,7 +77,7 @@ constexpr Plans wide_plans{
     .bank = {.node_1 = {360, 180}, .node_3 = {640, 424}, .radius = {64, 64},
              .label_x = 370, .label_width = 230, .low_label_width = 230,
              .timer = {840, 226},
-             .power_legend = {40, 36}, .banner = {500, 40}, .prompt = {360, 286},
+             .power_legend = {300, 516}, .banner = {500, 40}, .prompt = {360, 286},
              .receipt = {396, 316}, .choose_again = {764, 508}, .log = {134, 80},
              .copy_side = Side::left,
              .client = {.feet = {104, 530}, .height = {166, 166}, .bubble_width = 120,

@@ -10,6 +10,7 @@
 #include "quorum_calculator/experiments/experiments.hpp"
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
+#include "stage/cast/board.hpp"
 #include "stage/story/task_words.hpp"
 
 using namespace microsims;
@@ -223,8 +224,15 @@ TEST_CASE("The winning design marks all four replicas that are in both quorums",
   figure.start_goal(2);
   figure.use("n=7,w=4,r=4");
   figure.attack();
-  const std::vector<std::string> labels = figure.labels();
-  CHECK(std::count(labels.begin(), labels.end(), texts::in_both.view()) == 4);
+  CHECK_FALSE(figure.shows(texts::in_both));
+  int green_cells = 0;
+  for (const auto& area : figure.drawn()) {
+    const Box& cell = area.piece;
+    if (area.words.size() != 1 || cell.width < 1.2f * cell.height) continue;
+    green_cells += figure.color_at({cell.x + 6, cell.center().y}) ==
+                   light_theme().pieces[static_cast<std::size_t>(cast::Color::good)].fill;
+  }
+  CHECK(green_cells == 4);
 }
 
 TEST_CASE("The verdict has its condition on a phone too", "[quorum-calculator]") {

@@ -120,7 +120,7 @@ TEST_CASE("The deposit that survives can't be taken for the lost one, or for bot
   for (const auto& [first, second] : {std::pair{100, 150}, {250, 375}, {499, 749}}) {
     const auto session = play::open(comparison_sim(), phrase({"?deposit=", first, "&task=crash"}));
     play::moves(*session, "node-1=false ... node-4=false ...");
-    CHECK(play::scene_shows(*session, fill(texts::deposit, {{"amount", dollars_text(second)}})));
+    CHECK(banks_in(session->model()).clusters().next_amount(0) == second);
     play::moves(*session, "ann-to-2 ...");
     CHECK(play::scene_shows(*session,
                             fill(texts::deliver_amount, {{"amount", dollars_text(second)}})));
