@@ -91,7 +91,7 @@ export class GoalCard {
     if (isInTask && hadFocus) focusHeading();
     if (!goals?.experiment) this.met = undefined;
     if (goals?.experiment?.state === 'won') this.met = goals.experiment;
-    if (goals && !isInTask) this.showCard({ ...goals, experiment: this.met ?? goals.experiment });
+    if (goals && !isInTask) this.showCard(this.met ? { ...goals, experiment: this.met } : goals);
   }
 
   /** Starting the first goal again brings back its task. */
