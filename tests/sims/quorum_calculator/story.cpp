@@ -10,6 +10,7 @@
 #include "quorum_calculator/experiments/experiments.hpp"
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
+#include "stage/cast/board.hpp"
 #include "stage/story/task_words.hpp"
 
 using namespace microsims;
@@ -215,6 +216,28 @@ TEST_CASE("The picture says why a design failed", "[quorum-calculator][puzzles]"
   check("n=9,w=5,r=5", texts::survive_too_many,
         {texts::fewer_would_do, fill(texts::dev_overpays, {{"n", 9}})});
   check("n=7,w=4,r=4", texts::survive_result, {fill(texts::least_overlap, {{"sum", 8}})});
+}
+
+TEST_CASE("The winning design marks all four replicas that are in both quorums",
+          "[quorum-calculator][puzzles]") {
+  play::Figure figure{"quorum-calculator", "", play::laptop_figure};
+  figure.start_goal(2);
+  figure.use("n=7,w=4,r=4");
+  figure.attack();
+  CHECK_FALSE(figure.shows(texts::in_both));
+  int green_cells = 0;
+  for (const auto& area : figure.drawn()) {
+    const Box& cell = area.piece;
+    if (area.words.size() != 1 || cell.width < 1.2f * cell.height) continue;
+    green_cells += figure.color_at({cell.x + 6, cell.center().y}) ==
+                   light_theme().pieces[static_cast<std::size_t>(cast::Color::good)].fill;
+  }
+  CHECK(green_cells == 4);
+}
+
+TEST_CASE("The verdict has its condition on a phone too", "[quorum-calculator]") {
+  play::Figure figure{"quorum-calculator", "", play::phone_figure};
+  CHECK(figure.shows(texts::condition_acknowledged));
 }
 
 TEST_CASE("A link from when seven replicas were the most opens the design puzzle",
