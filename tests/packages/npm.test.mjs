@@ -37,6 +37,10 @@ const command = (...words) => spawnSync(`node_modules/.bin/${NAME}`, words, { cw
 
 test('the package of a release puts a sim on a page', () => showsSim(app));
 
+test('the package of a release has no script that npm would ask to approve', () => {
+  assert.equal(JSON.parse(readFileSync(join(app, 'node_modules', NAME, 'package.json'))).scripts, undefined);
+});
+
 test('in Node the import does nothing', () => {
   for (const path of ['', '/embed.js', '/react', '/vue']) run('node', ['--input-type=module', '-e', `import '${NAME}${path}'`], { cwd: app });
 });

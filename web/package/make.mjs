@@ -5,9 +5,9 @@
 // `authors` means the zips for books and websites. With no arguments it builds all three. Called by tools/package.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { json, root, text } from '../generator/common/files.mjs';
+import { json, put, remove, root, text } from '../generator/common/files.mjs';
 import { authorsFiles } from './authors.mjs';
 import { writeEntries } from './entries.mjs';
 import { ALL_BUT_ANSWERS, EXTRAS, readContents, selectFiles } from './npm/copy/select.mjs';
@@ -37,9 +37,18 @@ const FORMATS = {
     }
   },
   npm() {
+    // Only an installation from Git needs our "prepare" script, and npm warns about any package that has one. So this
+    // packs a copy whose package.json has no scripts.
+    const manifest = { ...json('package.json'), scripts: undefined };
+    const libraries = manifest.bundleDependencies.map((library) => `node_modules/${library}`);
+    const folder = 'build/npm';
+    remove(folder);
     const entries = writeEntries();
-    execFileSync('npm', ['pack', '--silent', '--ignore-scripts', '--pack-destination', outputFolder], { cwd: root });
-    for (const entry of entries) rmSync(join(root, entry), { recursive: true });
+    for (const path of [...manifest.files, ...libraries, 'LICENSE', 'README.md'])
+      cpSync(join(root, path), join(root, folder, path), { recursive: true });
+    put(`${folder}/package.json`, `${JSON.stringify(manifest, null, 2)}\n`);
+    execFileSync('npm', ['pack', '--silent', '--pack-destination', outputFolder], { cwd: join(root, folder) });
+    for (const path of [folder, ...entries]) remove(path);
   },
   async scorm() {
     for (const { id, title } of readContents(source).sims) {
