@@ -61,7 +61,7 @@ export default function Layout({ children }) { return <html lang="en"><body>{chi
  */
 export const HOSTS = {
   'plain HTML, GitHub Pages': {
-    files: ({ said }) => ({ 'index.html': HTML(BODY.replaceAll('="/sims', '="sims'), said('<script')), [said('.nojekyll')]: '' }),
+    files: ({ said }) => ({ 'index.html': HTML(BODY.replaceAll('="/sims', '="sims'), said('<script')) }),
     site: '.',
   },
 

@@ -123,6 +123,16 @@ test('the manual shows the iframe that it prints, and outside MkDocs it also pri
   for (const element of [/<iframe .*/, /<script .*/]) assert.equal(element.exec(text('docs/embed.md'))[0], element.exec(report)[0]);
 });
 
+test("GitHub Pages needs no .nojekyll, because Jekyll publishes a copy's files unchanged", () => {
+  const site = newSite();
+  site.copy('--sims=paxos,write-a-node', '--answers', '--offline', '--languages=de');
+  const needed = site.files().filter((path) => !path.endsWith('/.prettierrc'));
+  const isSkipped = (path) => /(^|\/)[_.#~]|~$/.test(path);
+  const isConverted = (path) => path.endsWith('.md') || site.read(path).startsWith('---');
+  assert.ok(needed.includes('paxos/main.html'));
+  assert.deepEqual(needed.filter((path) => isSkipped(path) || isConverted(path)), []);
+});
+
 for (const options of ['', '--lessons', '--answers --languages=de', '--lessons --offline --languages=all']) {
   test(`every link leads to a file, and there are answers only if asked for: ${options || 'only sims'}`, () => {
     for (const site of [newSite(), newSite('docs', '')]) {

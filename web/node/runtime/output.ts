@@ -7,7 +7,7 @@ import { sayInOneLine } from '../words';
 
 /** The sim keeps this many lines of a run (sims/write_a_node/model/state.cpp). */
 export const MAX_LINES = 200;
-/** The maximum length of a line. The core would cut a longer one without marking it (core/workload/machines.cpp). */
+/** The core would cut a longer line without marking it (core/internal/workload/cluster.cpp). */
 export const MAX_LINE_BYTES = 500;
 
 /**

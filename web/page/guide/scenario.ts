@@ -16,7 +16,7 @@ const say = createTranslator('page', english);
 
 /** The boundary between two sentences. Chinese has its own sentence-ending punctuation, with no space after it. */
 const BETWEEN_SENTENCES = /(?<=[.?!][”“»]?)(?= [\p{Lu}\p{Lo}\d“„«¿¡])|(?<=[。？！]”?)(?!”)/u;
-/** How much the card has room for. See max_story_characters in sims/stage/model/story.hpp. */
+/** How much the card has room for. */
 const MAX_CARD_CHARACTERS = 160;
 
 /** Starts the narration if the query ("do=write@0&at=4&play=1&theme=dark") is a scenario or an attempt at a puzzle. */
