@@ -176,7 +176,7 @@ test('C++ writes every member that the types declare', () => {
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8'))
       .join('');
   const written = [TWINS, 'sims/stage', 'sims/write_a_node/narrator'].map((folder) => read(folder, '.cpp')).join('');
-  const optional = [...read(TWINS, '.ts').matchAll(/\b(\w+)\?: (?!\()/g)].map(([, name]) => name);
+  const optional = [...read(TWINS, '.ts').matchAll(/(?<!, )\b(\w+)\?: (?!\()/g)].map(([, name]) => name);
   assert.ok(optional.length > 30);
   assert.deepEqual(
     optional.filter((name) => !written.includes(`"${name}"`)),

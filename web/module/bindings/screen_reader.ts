@@ -36,4 +36,5 @@ export interface MetricText {
   label: string;
   text: string;
   law?: string;
+  tone: 'plain' | 'good' | 'bad';
 }
