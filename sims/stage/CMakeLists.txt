@@ -24,8 +24,9 @@ add_library(stage-raster STATIC ${raster_sources})
 target_link_libraries(stage-raster PUBLIC stage-draw PRIVATE own-code)
 if(EMSCRIPTEN)
   # Every pixel goes through these files. Optimized for size like the rest, they would be three times slower.
-  set_source_files_properties(raster/blend.cpp raster/painting.cpp raster/pieces.cpp raster/rasterizer.cpp
-                              PROPERTIES COMPILE_OPTIONS "-O2;-finline-functions")
+  # Their loops are too short to gain from unrolling.
+  set_source_files_properties(raster/blend.cpp raster/frame_diff.cpp raster/painting.cpp raster/pieces.cpp
+                              raster/rasterizer.cpp PROPERTIES COMPILE_OPTIONS "-O2;-finline-functions;-fno-unroll-loops")
 else()
   target_compile_options(stage-raster PRIVATE $<$<CONFIG:Release>:-O3>)
 endif()

@@ -126,10 +126,12 @@ float Board::width_of(std::string_view line, const Face& face) const {
 }
 
 std::vector<std::string_view> Board::lines_of(std::string_view words, const Type& type) const {
-  const Face face = face_for(type);
-  return break_lines(words, [&](std::string_view line) {
+  const auto is_narrow_enough = [&, face = face_for(type)](std::string_view line) {
     return type.width <= 0 || width_of(line, face) <= type.width;
-  });
+  };
+  // Most text fits on one line, and then its words needn't be measured one after the other.
+  if (!words.empty() && words.back() != ' ' && is_narrow_enough(words)) return {words};
+  return break_lines(words, is_narrow_enough);
 }
 
 Point Board::measure(std::string_view words, const Type& type) const {

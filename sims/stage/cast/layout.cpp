@@ -16,7 +16,9 @@ Point Point::unit() const {
 }
 
 Point polar(Point center, float radius, float angle) {
-  return center + Point{page_cosf(angle), page_sinf(angle)} * radius;
+  Point direction;
+  page_sincosf(angle, &direction.y, &direction.x);
+  return center + direction * radius;
 }
 
 Box cut_top(Box& box, float height) {

@@ -2,6 +2,9 @@
 
 #include <imgui_internal.h>
 
+#include <numeric>
+#include <utility>
+
 namespace microsims::cast {
 namespace {
 
@@ -24,6 +27,90 @@ float take_number(const char*& text) {
 // Positive if the way from `a` through `b` to `c` turns clockwise on screen.
 float turn_at(Point a, Point b, Point c) {
   return (b.x - a.x) * (c.y - b.y) - (b.y - a.y) * (c.x - b.x);
+}
+
+struct Turning {
+  float winding;  // 1 if the polygon runs clockwise on screen, otherwise -1
+  bool is_convex;
+};
+
+Turning turning_of(std::span<const Point> points) {
+  float area = 0;
+  for (std::size_t i = 2; i < points.size(); ++i)
+    area += turn_at(points[0], points[i - 1], points[i]);
+  std::size_t right_turns = 0;
+  Point from = points[points.size() - 2];
+  Point at = points.back();
+  for (const Point to : points) {
+    right_turns += turn_at(from, at, to) >= 0;
+    from = at;
+    at = to;
+  }
+  return {area < 0 ? -1.f : 1.f, right_turns == 0 || right_turns == points.size()};
+}
+
+// A polygon's corner i has the vertex 2i just inside the edge, and 2i + 1 just outside.
+void write_triangle(ImDrawList& list, unsigned a, unsigned b, unsigned c) {
+  const unsigned first = list._VtxCurrentIdx;
+  ImDrawIdx* const indices = std::exchange(list._IdxWritePtr, list._IdxWritePtr + 3);
+  indices[0] = first + a;
+  indices[1] = first + b;
+  indices[2] = first + c;
+}
+
+// Antialiases the edge with a strip that fades from the inner vertices to the outer ones.
+void write_fringe(ImDrawList& list, std::span<const Point> points, float winding, ImU32 color) {
+  const auto count = static_cast<unsigned>(points.size());
+  const ImVec2 white_texel = list._Data->TexUvWhitePixel;
+  Point in = (points.front() - points.back()).unit();
+  for (unsigned i = 0; i < count; ++i) {
+    const unsigned next = i + 1 < count ? i + 1 : 0;
+    const Point at = points[i];
+    const Point out = (points[next] - at).unit();
+    const Point way = (in + out) * 0.5f;
+    const float miter = 1 / std::max(way.x * way.x + way.y * way.y, 0.25f);
+    const Point inward = way.normal() * (winding * miter * list._FringeScale / 2);
+    *list._VtxWritePtr++ = {at + inward, white_texel, color};
+    *list._VtxWritePtr++ = {at - inward, white_texel, color & ~IM_COL32_A_MASK};
+    write_triangle(list, 2 * next, 2 * i, 2 * i + 1);
+    write_triangle(list, 2 * i + 1, 2 * next + 1, 2 * next);
+    in = out;
+  }
+}
+
+// Ear clipping: cut off a convex corner whose triangle contains no other corner. Skipping ahead
+// after each cut avoids a fan of slivers, which would each be as tall as the polygon.
+void write_interior(ImDrawList& list, std::span<const Point> points, Turning turning) {
+  const auto count = static_cast<unsigned>(points.size());
+  std::vector<unsigned> after(count);  // links the corners that are left into a ring
+  std::iota(after.begin(), after.end() - 1, 1);
+  const auto is_ear = [&](unsigned first, unsigned second, unsigned third) {
+    const Point a = points[first];
+    const Point b = points[second];
+    const Point c = points[third];
+    const float winding = turning.winding;
+    if (winding * turn_at(a, b, c) < 0) return false;
+    if (turning.is_convex) return true;
+    for (unsigned other = after[third]; other != first; other = after[other]) {
+      const Point point = points[other];
+      if (winding * turn_at(c, a, point) > 0 && winding * turn_at(a, b, point) > 0 &&
+          winding * turn_at(b, c, point) > 0)
+        return false;
+    }
+    return true;
+  };
+  unsigned a = count - 1;
+  unsigned tries = 0;
+  for (unsigned left = count; left > 2; a = after[a]) {
+    const unsigned b = after[a];
+    const unsigned c = after[b];
+    // Rounding can leave a polygon with no ear. Cutting any corner then still ends the loop.
+    if (!is_ear(a, b, c) && ++tries <= left) continue;
+    write_triangle(list, 2 * a, 2 * b, 2 * c);
+    after[a] = c;
+    --left;
+    tries = 0;
+  }
 }
 
 }  // namespace
@@ -58,60 +145,13 @@ Contour take_contour(const char*& path) {
 void fill_polygon(ImDrawList& list, std::span<const Point> points, ImU32 color) {
   if (points.size() > 1 && (points.front() - points.back()).length() < 0.01f)
     points = points.first(points.size() - 1);
-  const auto count = static_cast<unsigned>(points.size());
+  const auto count = static_cast<int>(points.size());
   if (count < 3) return;
-  float area = 0;
-  bool turns[2] = {};  // whether it ever turns left, and whether it ever turns right
-  for (unsigned i = 0; i < count; ++i) {
-    const Point from = points[i], to = points[(i + 1) % count];
-    area += turn_at(points[0], from, to);
-    turns[turn_at(from, to, points[(i + 2) % count]) >= 0] = true;
-  }
-  const float winding = area < 0 ? -1 : 1;
-
-  // Each corner gets an opaque vertex just inside the edge, and a transparent one just outside.
-  const unsigned first = list._VtxCurrentIdx;
-  list.PrimReserve(static_cast<int>(9 * count - 6), static_cast<int>(2 * count));
-  const auto add_triangle = [&](unsigned a, unsigned b, unsigned c) {
-    for (const unsigned vertex : {a, b, c}) list.PrimWriteIdx(first + vertex);
-  };
-  std::vector<unsigned> corners(count);
-  for (unsigned i = 0; i < count; ++i) {
-    const unsigned next = (i + 1) % count;
-    const Point at = points[i];
-    const Point way =
-        ((at - points[(i + count - 1) % count]).unit() + (points[next] - at).unit()) * 0.5f;
-    const float miter = 1 / std::max(way.x * way.x + way.y * way.y, 0.25f);
-    const Point inward = way.normal() * (winding * miter * list._FringeScale / 2);
-    list.PrimWriteVtx(at + inward, list._Data->TexUvWhitePixel, color);
-    list.PrimWriteVtx(at - inward, list._Data->TexUvWhitePixel, color & ~IM_COL32_A_MASK);
-    add_triangle(2 * next, 2 * i, 2 * i + 1);
-    add_triangle(2 * i + 1, 2 * next + 1, 2 * next);
-    corners[i] = i;
-  }
-
-  // Ear clipping: cut off a convex corner whose triangle contains no other corner. Skipping ahead
-  // after each cut avoids a fan of slivers, which would each be as tall as the polygon.
-  const bool is_convex = turns[0] != turns[1];
-  for (unsigned at = 0, left = count, tries = 0; left > 2; ++at) {
-    at %= left;
-    const unsigned a = corners[(at + left - 1) % left], b = corners[at],
-                   c = corners[(at + 1) % left];
-    const auto side = [&](unsigned from, unsigned to, unsigned point) {
-      return winding * turn_at(points[from], points[to], points[point]);
-    };
-    bool is_ear = side(a, b, c) >= 0;
-    for (unsigned i = 0; is_ear && !is_convex && i < left; ++i) {
-      const unsigned other = corners[i];
-      is_ear = side(a, b, other) <= 0 || side(b, c, other) <= 0 || side(c, a, other) <= 0;
-    }
-    // Rounding can leave a polygon with no ear. Cutting any corner then still ends the loop.
-    if (!is_ear && ++tries <= left) continue;
-    add_triangle(2 * a, 2 * b, 2 * c);
-    corners.erase(corners.begin() + at);
-    --left;
-    tries = 0;
-  }
+  const Turning turning = turning_of(points);
+  list.PrimReserve(9 * count - 6, 2 * count);
+  write_fringe(list, points, turning.winding, color);
+  write_interior(list, points, turning);
+  list._VtxCurrentIdx += 2 * count;
 }
 
 }  // namespace microsims::cast

@@ -13,6 +13,10 @@ struct PixelBox {
   int left = 0, top = 0, right = 0, bottom = 0;
 
   bool empty() const { return left >= right || top >= bottom; }
+  /// Neither box may be empty.
+  bool overlaps(const PixelBox& other) const {
+    return left < other.right && other.left < right && top < other.bottom && other.top < bottom;
+  }
   bool operator==(const PixelBox&) const = default;
 };
 

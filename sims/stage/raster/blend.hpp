@@ -21,6 +21,9 @@ inline int to_fixed(double value) {
   return static_cast<int>((value + 4096) * 65536 + 0.5) - (4096 << 16);
 }
 
+/// Blends the color over at least one pixel of a row, using the color's alpha.
+void fill_row(std::uint32_t* pixels, int count, ImU32 color);
+
 /// Blends the color over the box using the color's alpha.
 void fill_box(Bitmap& picture, const PixelBox& box, ImU32 color);
 

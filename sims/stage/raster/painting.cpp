@@ -20,14 +20,13 @@ FixedRamp texel_ramp(int from, int to, float from_texel, float to_texel, int fir
 template <typename Fill>
 void for_each_clip(const PixelBox& box, std::span<const PixelBox> clips, Fill fill) {
   for (const PixelBox& clip : clips) {
-    const PixelBox clipped = intersect_boxes(clip, box);
-    if (!clipped.empty()) fill(clipped);
+    if (clip.overlaps(box)) fill(intersect_boxes(clip, box));
   }
 }
 
-void fill_textured_rect(const DrawContext& context, const Primitive& primitive, Bitmap& picture,
+void fill_textured_rect(const DrawContext& context, const Primitive& primitive,
+                        const ImDrawVert* corner, Bitmap& picture,
                         std::span<const PixelBox> clips) {
-  const ImDrawVert* corner = &context.draw_list().VtxBuffer[static_cast<int>(primitive.payload)];
   const ImDrawVert &from = corner[0], &to = corner[2];
   const ImTextureData& atlas = *primitive.texture;
   const auto atlas_width = static_cast<float>(atlas.Width),
@@ -77,6 +76,13 @@ class TriangleEdge {
   double slope_;  // pixels of x per subpixel of y
 };
 
+// The pixels of one row that a triangle covers. `right` is exclusive.
+struct Columns {
+  int left, right;
+
+  bool cover(const PixelBox& box) const { return left <= box.left && box.right <= right; }
+};
+
 void fill_triangle(const DrawContext& context, const Primitive& primitive, const ImDrawIdx* index,
                    Bitmap& picture, std::span<const PixelBox> clips) {
   const auto vertex = [&](int i) -> const ImDrawVert& {
@@ -102,6 +108,8 @@ void fill_triangle(const DrawContext& context, const Primitive& primitive, const
       {first_pixel_at(std::min(std::min(upper.x, middle.x), lower.x)), first_pixel_at(upper.y),
        first_pixel_at(std::max(std::max(upper.x, middle.x), lower.x)), first_pixel_at(lower.y)});
   if (box.empty()) return;
+  while (!clips.empty() && !clips.front().overlaps(box)) clips = clips.subspan(1);
+  if (clips.empty()) return;
 
   // Work out how `value` changes per subpixel in x and y, to interpolate it between the corners.
   const double x1 = middle.x - upper.x, y1 = middle.y - upper.y, v1 = middle.value - upper.value;
@@ -113,24 +121,38 @@ void fill_triangle(const DrawContext& context, const Primitive& primitive, const
   const int row = to_fixed(static_cast<double>(uv.y) * atlas.Height - 0.5);
   const TriangleEdge long_edge{upper, lower}, upper_edge{upper, middle}, lower_edge{middle, lower};
   const ImU32 color = vertex(0).col;
-  const bool is_opaque = !textured && upper.value == 255 && v1 == 0 && v2 == 0;
+  const bool is_flat = !textured && v1 == 0 && v2 == 0;
+  const auto columns_in = [&](int y) -> Columns {
+    const int subpixel_y = center_of(y);
+    const int one = long_edge.crossing_column(subpixel_y);
+    const int other = (subpixel_y < middle.y ? upper_edge : lower_edge).crossing_column(subpixel_y);
+    return {std::min(one, other), std::max(one, other)};
+  };
   for_each_clip(box, clips, [&](const PixelBox& clipped) {
+    // A large triangle covers most clip rectangles wholly or not at all, and its outline tells which.
+    if (is_flat && clipped.bottom - clipped.top > 4) {
+      const Columns first = columns_in(clipped.top);
+      const Columns last = columns_in(clipped.bottom - 1);
+      if (first.cover(clipped) && last.cover(clipped)) return fill_box(picture, clipped, color);
+      const bool bends = center_of(clipped.top) < middle.y && middle.y < center_of(clipped.bottom);
+      const bool is_beside = std::max(first.right, last.right) <= clipped.left ||
+                             std::min(first.left, last.left) >= clipped.right;
+      if (is_beside && !bends) return;
+    }
     for (int y = clipped.top; y < clipped.bottom; ++y) {
-      const int subpixel_y = center_of(y);
-      int left = long_edge.crossing_column(subpixel_y);
-      int right = (subpixel_y < middle.y ? upper_edge : lower_edge).crossing_column(subpixel_y);
-      if (left > right) std::swap(left, right);
-      left = std::max(left, box.left);
-      right = std::min(right, box.right);
-      const int begin = std::max(left, clipped.left),
-                count = std::min(right, clipped.right) - begin;
+      const Columns columns = columns_in(y);
+      const int begin = std::max(columns.left, clipped.left);
+      const int count = std::min(columns.right, clipped.right) - begin;
       if (count <= 0) continue;
-      if (is_opaque) {
-        std::fill_n(picture.row(y) + begin, count, color);
+      if (is_flat) {
+        fill_row(picture.row(y) + begin, count, color);
         continue;
       }
+      // The ramp starts where the triangle does, so that clipping can't change its rounding.
+      const int left = std::max(columns.left, box.left);
+      const int right = std::min(columns.right, box.right);
       const double value = upper.value + (center_of(left) - upper.x) * gradient_x +
-                           (subpixel_y - upper.y) * gradient_y;
+                           (center_of(y) - upper.y) * gradient_y;
       const FixedRamp ramp =
           FixedRamp{to_fixed(value), right - left > 1 ? to_fixed(gradient_x * subpixels) : 0}.after(
               begin - left);
@@ -147,15 +169,16 @@ void fill_triangle(const DrawContext& context, const Primitive& primitive, const
 
 void paint(const DrawContext& context, const Primitive& primitive, Bitmap& picture,
            std::span<const PixelBox> clips) {
+  const ImDrawIdx* index = &context.draw_list().IdxBuffer[primitive.first_index];
+  const ImDrawVert* corner = &context.draw_list().VtxBuffer[static_cast<int>(*index)];
   switch (primitive.kind) {
     case Primitive::Kind::plain:
       return for_each_clip(primitive.box(), clips, [&](const PixelBox& clipped) {
-        fill_box(picture, clipped, primitive.payload);
+        fill_box(picture, clipped, corner->col);
       });
     case Primitive::Kind::textured:
-      return fill_textured_rect(context, primitive, picture, clips);
+      return fill_textured_rect(context, primitive, corner, picture, clips);
     case Primitive::Kind::triangles:
-      const ImDrawIdx* index = &context.draw_list().IdxBuffer[static_cast<int>(primitive.payload)];
       for (int i = 0; i < primitive.triangle_count; ++i, index += 3)
         fill_triangle(context, primitive, index, picture, clips);
   }

@@ -3,6 +3,8 @@
 #include <cfloat>
 #include <cstring>
 
+#include "stage/draw/hash.hpp"
+
 namespace microsims {
 namespace {
 
@@ -12,136 +14,147 @@ std::uint64_t bits_of(const ImVec2& point) {
   return bits;
 }
 
-// The hash and the bounding box of some vertices.
-struct Extent {
-  std::uint64_t hash = 0;
-  ImVec2 least{FLT_MAX, FLT_MAX}, most{-FLT_MAX, -FLT_MAX};
-
-  void add(const ImDrawVert& vertex) {
-    hash = hash_combine(hash, bits_of(vertex.pos) ^ bits_of(vertex.uv) * 0xff51afd7ed558ccdu ^
-                                  std::uint64_t{vertex.col} * 0xc4ceb9fe1a85ec53u);
-    least = {std::min(least.x, vertex.pos.x), std::min(least.y, vertex.pos.y)};
-    most = {std::max(most.x, vertex.pos.x), std::max(most.y, vertex.pos.y)};
-  }
-};
-
-bool is_same_point(ImVec2 a, ImVec2 b) {
-  return a.x == b.x && a.y == b.y;
+std::uint64_t hash_of(const ImDrawVert& vertex) {
+  return bits_of(vertex.pos) ^ bits_of(vertex.uv) * 0xff51afd7ed558ccdu ^
+         std::uint64_t{vertex.col} * 0xc4ceb9fe1a85ec53u;
 }
 
-// Whether the next two triangles form an axis-aligned rectangle, as ImGui emits for filled
-// rectangles and for glyphs.
-bool is_rectangle(const ImDrawIdx* index, const ImDrawVert* vertices) {
-  const ImDrawIdx first = index[0];
-  if (index[1] != first + 1 || index[2] != first + 2 || index[3] != first ||
-      index[4] != first + 2 || index[5] != first + 3) {
-    return false;
-  }
-  const ImDrawVert* corner = vertices + first;
-  return corner[0].pos.y == corner[1].pos.y && corner[1].pos.x == corner[2].pos.x &&
-         corner[2].pos.y == corner[3].pos.y && corner[3].pos.x == corner[0].pos.x;
+unsigned lowest_index(const ImDrawIdx* triangle) {
+  return std::min(std::min(triangle[0], triangle[1]), triangle[2]);
 }
 
-class PrimitiveSplitter {
- public:
-  PrimitiveSplitter(const DrawContext& context, std::vector<Primitive>& primitives)
-      : draw_list_(context.draw_list()),
-        vertices_(draw_list_.VtxBuffer.Data),
-        pixel_ratio_(context.pixel_ratio()),
-        primitives_(primitives) {}
+unsigned highest_index(const ImDrawIdx* triangle) {
+  return std::max(std::max(triangle[0], triangle[1]), triangle[2]);
+}
 
-  void split_command(const ImDrawCmd& command, const PixelBox& picture) {
-    const ImVec4& clip = command.ClipRect;
-    clip_ = intersect_boxes(picture, box_between({clip.x, clip.y}, {clip.z, clip.w}));
-    texture_ = command.TexRef._TexData;
-    const ImDrawIdx* index = draw_list_.IdxBuffer.Data + command.IdxOffset;
-    const ImDrawIdx* const end = index + command.ElemCount;
-    while (index < end) {
-      const bool is_box = end - index >= 6 && is_rectangle(index, vertices_);
-      index = is_box ? add_box(index) : add_triangles(index, end);
-    }
+unsigned packed_indices(unsigned a, unsigned b, unsigned c) {
+  return (a << 20) + (b << 10) + c;
+}
+
+}  // namespace
+
+PrimitiveReader::PrimitiveReader(const DrawContext& context, const ImDrawCmd& command,
+                                 const PixelBox& picture)
+    : vertices_(context.draw_list().VtxBuffer.Data,
+                static_cast<std::size_t>(context.draw_list().VtxBuffer.Size)),
+      indices_(context.draw_list().IdxBuffer.Data),
+      next_(indices_ + command.IdxOffset),
+      end_(next_ + command.ElemCount),
+      texture_(command.TexRef._TexData),
+      pixel_ratio_(context.pixel_ratio()),
+      clip_(intersect_boxes(picture, box_between({command.ClipRect.x, command.ClipRect.y},
+                                                 {command.ClipRect.z, command.ClipRect.w}))),
+      seed_(bits_of({pixel_ratio_, 0})) {
+  if (is_done()) return;  // an empty command may have no texture
+  // In another texture, the same coordinates can belong to a different glyph.
+  for (const int value : {texture_->UniqueID, clip_.left, clip_.top, clip_.right, clip_.bottom})
+    seed_ = hash_combine(seed_, value);
+}
+
+Primitive PrimitiveReader::take() {
+  Primitive primitive;
+  if (is_at_rectangle()) {
+    const ImVec2 from = vertices_[next_[0]].uv;
+    const ImVec2 to = vertices_[next_[2]].uv;
+    const bool is_plain = from.x == to.x && from.y == to.y;  // ImGui fills with one white texel
+    primitive = {.triangle_count = 2,
+                 .vertex_count = 4,
+                 .kind = is_plain ? Primitive::Kind::plain : Primitive::Kind::textured};
+  } else {
+    primitive = next_triangles();
   }
-
- private:
-  int pixel_at(float length) const { return first_pixel_at(to_subpixels(length, pixel_ratio_)); }
-
-  PixelBox box_between(ImVec2 least, ImVec2 most) const {
-    return {pixel_at(least.x), pixel_at(least.y), pixel_at(most.x), pixel_at(most.y)};
-  }
-
-  // These two return the first index that they didn't use.
-  const ImDrawIdx* add_box(const ImDrawIdx* index) {
-    const ImDrawVert &from = vertices_[index[0]], &to = vertices_[index[2]];
-    Extent extent;
-    extent.add(from);
-    extent.add(to);
-    const bool is_plain = is_same_point(from.uv, to.uv);  // ImGui fills with one white texel
-    add(extent, {.payload = is_plain ? from.col : index[0],
-                 .kind = is_plain ? Primitive::Kind::plain : Primitive::Kind::textured});
-    return index + 6;
-  }
-
-  // Most triangles are slivers along an outline, which share their vertices. Taking a stretch of
-  // them together costs a fraction of taking each, and keeps a change to a long outline local.
-  const ImDrawIdx* add_triangles(const ImDrawIdx* const begin, const ImDrawIdx* const end) {
-    constexpr unsigned most_vertices = 16;
-    const auto lowest = [](const ImDrawIdx* at) { return std::min(std::min(at[0], at[1]), at[2]); };
-    const auto highest = [](const ImDrawIdx* at) {
-      return std::max(std::max(at[0], at[1]), at[2]);
-    };
-    const unsigned first = lowest(begin);
-    unsigned last = highest(begin);
-    const ImDrawIdx* index = begin + 3;
-    Extent extent;
-    if (last - first < most_vertices) {
-      for (; index < end; index += 3) {
-        const bool is_adjacent = lowest(index) >= first && lowest(index) <= last;
-        if (!is_adjacent || highest(index) - first >= most_vertices) break;
-        last = std::max(last, highest(index));
-      }
-      for (unsigned i = first; i <= last; ++i) extent.add(vertices_[i]);
-      for (const ImDrawIdx* at = begin; at < index; ++at)
-        extent.hash = extent.hash * 31 + *at - first;
-    } else {
-      for (const ImDrawIdx* at = begin; at < index; ++at) extent.add(vertices_[*at]);
-    }
-    add(extent, {.payload = static_cast<std::uint32_t>(begin - draw_list_.IdxBuffer.Data),
-                 .kind = Primitive::Kind::triangles,
-                 .triangle_count = static_cast<std::uint16_t>((index - begin) / 3)});
-    return index;
-  }
-
-  void add(const Extent& extent, Primitive primitive) {
-    const PixelBox box = intersect_boxes(clip_, box_between(extent.least, extent.most));
-    if (box.empty()) return;
+  if (const PixelBox box = box_of_next(primitive); !box.empty()) {
+    primitive.hash = hash_of_next(primitive);
     primitive.left = static_cast<std::int16_t>(box.left);
     primitive.top = static_cast<std::int16_t>(box.top);
     primitive.right = static_cast<std::int16_t>(box.right);
     primitive.bottom = static_cast<std::int16_t>(box.bottom);
-    std::uint64_t packed_box = 0;
-    std::memcpy(&packed_box, &primitive.left, sizeof packed_box);
-    // In another texture, the same coordinates can belong to a different glyph.
-    primitive.hash = hash_combine(extent.hash + texture_->UniqueID, packed_box);
-    primitive.texture = texture_;
-    primitives_.push_back(primitive);
   }
+  move_past(primitive);
+  return primitive;
+}
 
-  const ImDrawList& draw_list_;
-  const ImDrawVert* vertices_;
-  float pixel_ratio_;
-  PixelBox clip_;
-  const ImTextureData* texture_ = nullptr;
-  std::vector<Primitive>& primitives_;
-};
+bool PrimitiveReader::take_if_same(Primitive& earlier) {
+  const bool has_enough = 3 * std::ptrdiff_t{earlier.triangle_count} <= end_ - next_ &&
+                          lowest_index(next_) + earlier.vertex_count <= vertices_.size();
+  if (!has_enough || hash_of_next(earlier) != earlier.hash) return false;
+  move_past(earlier);
+  return true;
+}
 
-}  // namespace
+void PrimitiveReader::move_past(Primitive& primitive) {
+  primitive.first_index = static_cast<int>(next_ - indices_);
+  primitive.texture = texture_;
+  next_ += 3 * std::size_t{primitive.triangle_count};
+}
 
-void split_into_primitives(const DrawContext& context, const PixelBox& picture,
-                           std::vector<Primitive>& primitives) {
-  primitives.clear();
-  PrimitiveSplitter splitter{context, primitives};
-  for (const ImDrawCmd& command : context.draw_list().CmdBuffer)
-    splitter.split_command(command, picture);
+// Whether the next two triangles form an axis-aligned rectangle, as ImGui emits for filled
+// rectangles and for glyphs.
+bool PrimitiveReader::is_at_rectangle() const {
+  const ImDrawIdx first = next_[0];
+  if (end_ - next_ < 6 || next_[1] != first + 1 || next_[2] != first + 2 || next_[3] != first ||
+      next_[4] != first + 2 || next_[5] != first + 3) {
+    return false;
+  }
+  const ImDrawVert* corner = &vertices_[first];
+  return corner[0].pos.y == corner[1].pos.y && corner[1].pos.x == corner[2].pos.x &&
+         corner[2].pos.y == corner[3].pos.y && corner[3].pos.x == corner[0].pos.x;
+}
+
+// Most triangles are slivers along an outline, which share their vertices. Taking a stretch of them
+// together costs a fraction of taking each, and keeps a change to a long outline local.
+Primitive PrimitiveReader::next_triangles() const {
+  constexpr unsigned most_vertices = 16;
+  const unsigned first = lowest_index(next_);
+  unsigned last = highest_index(next_);
+  if (last - first >= most_vertices) return {};
+  const ImDrawIdx* triangle = next_ + 3;
+  for (; triangle < end_; triangle += 3) {
+    const bool is_adjacent = lowest_index(triangle) >= first && lowest_index(triangle) <= last;
+    if (!is_adjacent || highest_index(triangle) - first >= most_vertices) break;
+    last = std::max(last, highest_index(triangle));
+  }
+  return {.triangle_count = static_cast<std::uint16_t>((triangle - next_) / 3),
+          .vertex_count = static_cast<std::uint8_t>(last - first + 1)};
+}
+
+// The hash doesn't depend on where in the draw list the primitive is.
+inline std::uint64_t PrimitiveReader::hash_of_next(const Primitive& counts) const {
+  std::uint64_t hash = seed_;
+  if (counts.vertex_count == 0) {
+    for (const ImDrawIdx index : std::span{next_, 3})
+      hash = hash_combine(hash, hash_of(vertices_[index]));
+    return hash;
+  }
+  const unsigned first = lowest_index(next_);
+  const unsigned origin = packed_indices(first, first, first);
+  const ImDrawIdx* const end = next_ + 3 * std::size_t{counts.triangle_count};
+  for (const ImDrawIdx* triangle = next_; triangle != end; triangle += 3)
+    hash =
+        (hash + (packed_indices(triangle[0], triangle[1], triangle[2]) - origin)) * hash_multiplier;
+  for (const ImDrawVert& vertex : vertices_.subspan(first, counts.vertex_count))
+    hash = hash_combine(hash, hash_of(vertex));
+  return hash;
+}
+
+PixelBox PrimitiveReader::box_of_next(const Primitive& counts) const {
+  ImVec2 least{FLT_MAX, FLT_MAX};
+  ImVec2 most{-FLT_MAX, -FLT_MAX};
+  const bool are_far_apart = counts.vertex_count == 0;
+  const unsigned first = lowest_index(next_);
+  for (unsigned i = 0; i < (are_far_apart ? 3u : counts.vertex_count); ++i) {
+    const ImVec2 at = vertices_[are_far_apart ? next_[i] : first + i].pos;
+    least = {std::min(least.x, at.x), std::min(least.y, at.y)};
+    most = {std::max(most.x, at.x), std::max(most.y, at.y)};
+  }
+  return intersect_boxes(clip_, box_between(least, most));
+}
+
+PixelBox PrimitiveReader::box_between(ImVec2 least, ImVec2 most) const {
+  const auto pixel_at = [this](float length) {
+    return first_pixel_at(to_subpixels(length, pixel_ratio_));
+  };
+  return {pixel_at(least.x), pixel_at(least.y), pixel_at(most.x), pixel_at(most.y)};
 }
 
 }  // namespace microsims

@@ -2,7 +2,7 @@
 // Splits Dear ImGui's draw list into primitives for the rasterizer.
 
 #include <cstdint>
-#include <vector>
+#include <span>
 
 #include "stage/draw/draw_context.hpp"
 #include "stage/raster/bitmap.hpp"
@@ -16,26 +16,47 @@ struct Primitive {
 
   std::uint64_t hash = 0;                                 // equal hashes mean identical pixels
   std::int16_t left = 0, top = 0, right = 0, bottom = 0;  // the bounding box in pixels
-  /// Depends on `kind`: the color (plain), the offset of the first corner in the draw list's vertex
-  /// buffer (textured), or the first triangle's offset in its index buffer (triangles).
-  std::uint32_t payload;
-  Kind kind;
-  std::uint16_t triangle_count = 0;
+  int first_index = 0;  // where its triangles start in the draw list's index buffer
+  std::uint16_t triangle_count = 1;
+  /// Its triangles use only this many consecutive vertices. 0 for a single triangle whose vertices
+  /// are far apart in the draw list.
+  std::uint8_t vertex_count = 0;
+  Kind kind = Kind::triangles;
   /// The atlas as it was when this was drawn. It gets a new texture whenever it fills up.
   const ImTextureData* texture = nullptr;
 
   PixelBox box() const { return {left, top, right, bottom}; }
 };
 
-/// Collects the frame's primitives that intersect `picture`, in back-to-front order.
-void split_into_primitives(const DrawContext& context, const PixelBox& picture,
-                           std::vector<Primitive>& primitives);
+/// Reads the primitives of one draw command, from back to front.
+class PrimitiveReader {
+ public:
+  PrimitiveReader(const DrawContext& context, const ImDrawCmd& command, const PixelBox& picture);
 
-/// Combines a hash with a value.
-inline std::uint64_t hash_combine(std::uint64_t hash, std::uint64_t value) {
-  hash = (hash ^ value) * 0x9e3779b97f4a7c15u;
-  return hash ^ hash >> 29;
-}
+  bool is_done() const { return next_ == end_; }
+  /// Returns the next primitive. Its box is empty if it is out of sight.
+  Primitive take();
+  /// If a primitive of an earlier frame comes next, takes it and updates its `first_index`. That
+  /// costs a fraction of take().
+  bool take_if_same(Primitive& earlier);
+
+ private:
+  bool is_at_rectangle() const;
+  Primitive next_triangles() const;
+  std::uint64_t hash_of_next(const Primitive& counts) const;
+  PixelBox box_of_next(const Primitive& counts) const;
+  PixelBox box_between(ImVec2 least, ImVec2 most) const;
+  void move_past(Primitive& primitive);
+
+  std::span<const ImDrawVert> vertices_;
+  const ImDrawIdx* indices_;  // the whole index buffer
+  const ImDrawIdx* next_;
+  const ImDrawIdx* end_;
+  const ImTextureData* texture_;
+  float pixel_ratio_;
+  PixelBox clip_;
+  std::uint64_t seed_;  // the hash of all that decides a primitive's pixels, besides its triangles
+};
 
 /// The number of subpixels per pixel. Positions snap to subpixels, which absorbs small differences
 /// between math libraries.

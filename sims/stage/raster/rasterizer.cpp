@@ -1,11 +1,32 @@
 #include "stage/raster/rasterizer.hpp"
 
 #include <cmath>
+#include <utility>
 
 #include "stage/raster/blend.hpp"
 #include "stage/raster/painting.hpp"
 
 namespace microsims {
+namespace {
+
+int tile_at(int pixel) {
+  return static_cast<int>(static_cast<unsigned>(pixel) / Rasterizer::tile);
+}
+
+// The bounding box of both. `a` may be all zero, which stands for nothing.
+PixelBox unite_boxes(const PixelBox& a, const PixelBox& b) {
+  if (a.right == 0) return b;
+  return {std::min(a.left, b.left), std::min(a.top, b.top), std::max(a.right, b.right),
+          std::max(a.bottom, b.bottom)};
+}
+
+// The pixels of the tiles from the column `first` to the column `last` in one row.
+PixelBox box_of_tiles(int row, int first, int last) {
+  constexpr int tile = Rasterizer::tile;
+  return {first * tile, row * tile, (last + 1) * tile, (row + 1) * tile};
+}
+
+}  // namespace
 
 const std::vector<PixelBox>& Rasterizer::draw(const DrawContext& context,
                                               const RenderOptions& options) {
@@ -13,73 +34,77 @@ const std::vector<PixelBox>& Rasterizer::draw(const DrawContext& context,
     return static_cast<int>(std::lround(length * context.pixel_ratio()));
   };
   const PixelBox bounds{0, 0, to_pixels(options.size.x), to_pixels(options.size.y)};
-  if (bounds.right != picture_.width || bounds.bottom != picture_.height) {
+  const bool is_resized = bounds.right != picture_.width || bounds.bottom != picture_.height;
+  if (is_resized) {
     picture_ = {bounds.right, bounds.bottom,
                 std::vector<std::uint32_t>(static_cast<std::size_t>(bounds.right) * bounds.bottom)};
     columns_ = (bounds.right + tile - 1) / tile;
-    previous_hashes_.assign(
-        static_cast<std::size_t>(columns_) * ((bounds.bottom + tile - 1) / tile), 0);
+    changed_in_tile_.resize(static_cast<std::size_t>(columns_) *
+                            ((bounds.bottom + tile - 1) / tile));
   }
-  const ImU32 background = options.theme().region;
-  split_into_primitives(context, bounds, primitives_);
-  hash_tiles(background);
-  find_changes();
-  for (const PixelBox& changed_span : changed_spans_) fill_box(picture_, changed_span, background);
-  for (const Primitive& primitive : primitives_) {
+  diff_.update(context, bounds);
+  if (is_resized || options.theme().region != background_) {
+    background_ = options.theme().region;
+    if (!bounds.empty()) mark_changed(bounds);
+  } else {
+    for (const PixelBox& difference : diff_.differences()) mark_changed(difference);
+  }
+  collect_spans();
+  if (changed_spans_.empty()) return changed_boxes_;
+
+  for (const PixelBox& span : changed_spans_) fill_box(picture_, span, background_);
+  for (const Primitive& primitive : diff_.primitives()) {
     // Clip to the changed spans in the rows of tiles that the primitive touches.
-    const std::size_t first = row_offsets_[primitive.top / tile];
-    const std::size_t end = row_offsets_[(primitive.bottom - 1) / tile + 1];
-    const auto spans = std::span{changed_spans_}.subspan(first, end - first);
-    const auto is_touched = [&](const PixelBox& span) {
-      return span.left < primitive.right && primitive.left < span.right;
-    };
-    if (std::any_of(spans.begin(), spans.end(), is_touched))
-      paint(context, primitive, picture_, spans);
+    const PixelBox* span = changed_spans_.data() + row_offsets_[tile_at(primitive.top)];
+    const PixelBox* end = changed_spans_.data() + row_offsets_[tile_at(primitive.bottom - 1) + 1];
+    while (span != end && !span->overlaps(primitive.box())) ++span;
+    if (span != end) paint(context, primitive, picture_, {span, end});
   }
   return changed_boxes_;
 }
 
-void Rasterizer::hash_tiles(ImU32 background) {
-  hashes_.assign(previous_hashes_.size(), background);
-  for (const Primitive& primitive : primitives_) {
-    for (int row = primitive.top / tile; row <= (primitive.bottom - 1) / tile; ++row) {
-      for (int column = primitive.left / tile; column <= (primitive.right - 1) / tile; ++column) {
-        std::uint64_t& hash = hashes_[row * columns_ + column];
-        hash = hash_combine(hash, primitive.hash);
-      }
+void Rasterizer::mark_changed(const PixelBox& box) {
+  for (int row = tile_at(box.top); row <= tile_at(box.bottom - 1); ++row) {
+    for (int column = tile_at(box.left); column <= tile_at(box.right - 1); ++column) {
+      PixelBox& changed = changed_in_tile_[row * columns_ + column];
+      changed = unite_boxes(changed, intersect_boxes(box, box_of_tiles(row, column, column)));
     }
   }
 }
 
-// Finds the tiles that changed. Merges adjacent ones in a row into spans, then merges spans with
-// the same left and right edges in consecutive rows into boxes.
-void Rasterizer::find_changes() {
+// Merges the changes of adjacent tiles in a row into one span.
+void Rasterizer::collect_spans() {
   changed_boxes_.clear();
   changed_spans_.clear();
   row_offsets_.clear();
-  const auto tile_changed = [&](std::size_t tile_index) {
-    return hashes_[tile_index] != previous_hashes_[tile_index];
-  };
-  for (int top = 0; top < picture_.height; top += tile) {
+  for (auto changed = changed_in_tile_.begin(); changed != changed_in_tile_.end();) {
     row_offsets_.push_back(changed_spans_.size());
-    const std::size_t row = static_cast<std::size_t>(top / tile) * columns_;
-    for (int column = 0; column < columns_; ++column) {
-      if (!tile_changed(row + column)) continue;
-      const int first = column;
-      while (column < columns_ && tile_changed(row + column)) ++column;
-      const PixelBox box{first * tile, top, std::min(column * tile, picture_.width),
-                         std::min(top + tile, picture_.height)};
-      changed_spans_.push_back(box);
-      const auto above =
-          std::find_if(changed_boxes_.begin(), changed_boxes_.end(), [&](const PixelBox& other) {
-            return other.bottom == box.top && other.left == box.left && other.right == box.right;
-          });
-      above == changed_boxes_.end() ? changed_boxes_.push_back(box)
-                                    : void(above->bottom = box.bottom);
+    for (const auto row_end = changed + columns_; changed != row_end;) {
+      if (changed->right == 0) {
+        ++changed;
+        continue;
+      }
+      PixelBox span;
+      for (; changed != row_end && changed->right != 0; ++changed)
+        span = unite_boxes(span, std::exchange(*changed, {}));
+      changed_spans_.push_back(span);
+      add_tiles_around(span);
     }
   }
   row_offsets_.push_back(changed_spans_.size());
-  previous_hashes_.swap(hashes_);
+}
+
+// Each box costs the page a call, so this extends the box above if it has the same columns.
+void Rasterizer::add_tiles_around(const PixelBox& span) {
+  const PixelBox box =
+      intersect_boxes(box_of_tiles(tile_at(span.top), tile_at(span.left), tile_at(span.right - 1)),
+                      {0, 0, picture_.width, picture_.height});
+  for (PixelBox& above : changed_boxes_) {
+    if (above.bottom != box.top || above.left != box.left || above.right != box.right) continue;
+    above.bottom = box.bottom;
+    return;
+  }
+  changed_boxes_.push_back(box);
 }
 
 }  // namespace microsims

@@ -1,6 +1,6 @@
 #pragma once
 // A software rasterizer for Dear ImGui's draw list that redraws only what has changed. The image is
-// divided into tiles, and a tile is redrawn when the hash of the primitives that touch it changes.
+// divided into tiles, and each is redrawn under the primitives that came or went since the last frame.
 //
 //   Rasterizer rasterizer;
 //   for (const PixelBox& box : rasterizer.draw(context, options)) show(rasterizer.picture(), box);
@@ -10,7 +10,7 @@
 
 #include <vector>
 
-#include "stage/raster/pieces.hpp"
+#include "stage/raster/frame_diff.hpp"
 #include "stage/scene/scene.hpp"
 
 namespace microsims {
@@ -19,23 +19,24 @@ class Rasterizer {
  public:
   static constexpr int tile = 16;  // the width and height of a tile, in pixels
 
-  /// Updates the image from the context's draw list. Returns the areas that it repainted, as
+  /// Updates the image from the context's draw list. Returns the tiles that it painted in, as
   /// nonoverlapping rectangles.
   const std::vector<PixelBox>& draw(const DrawContext& context, const RenderOptions& options);
 
   Bitmap& picture() { return picture_; }
 
  private:
-  void hash_tiles(ImU32 background);
-  void find_changes();
+  void mark_changed(const PixelBox& box);
+  void collect_spans();
+  void add_tiles_around(const PixelBox& span);
 
   Bitmap picture_;
+  ImU32 background_ = 0;
   int columns_ = 0;  // the number of tiles per row
-  std::vector<Primitive> primitives_;
-  // Each tile's hash in this frame and in the previous one.
-  std::vector<std::uint64_t> hashes_, previous_hashes_;
-  std::vector<PixelBox> changed_boxes_;  // the changed area, with spans merged vertically
-  std::vector<PixelBox> changed_spans_;  // the changed area, as horizontal spans one tile high
+  FrameDiff diff_;
+  std::vector<PixelBox> changed_in_tile_;  // for each tile; all zero between frames
+  std::vector<PixelBox> changed_spans_;  // the pixels to repaint, each box within one row of tiles
+  std::vector<PixelBox> changed_boxes_;  // the whole tiles around them, in fewer boxes
   // The index in changed_spans_ at which each row of tiles starts, followed by the total number of
   // spans.
   std::vector<std::size_t> row_offsets_;

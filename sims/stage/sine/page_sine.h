@@ -9,6 +9,8 @@ extern "C" {
 /// much larger angles and for NaN.
 float page_sinf(float x);
 float page_cosf(float x);
+/// Both at once, for the price of one.
+void page_sincosf(float x, float* sine, float* cosine);
 
 #ifdef __cplusplus
 }

@@ -13,8 +13,7 @@ float cosf(float x) {
 }
 // Some compilers combine sinf and cosf into this call.
 void sincosf(float x, float* sine, float* cosine) {
-  *sine = page_sinf(x);
-  *cosine = page_cosf(x);
+  page_sincosf(x, sine, cosine);
 }
 
 // Skips overflow handling, since on-screen lengths are nowhere near large enough to need it.

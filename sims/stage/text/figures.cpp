@@ -68,10 +68,15 @@ bool is_translated() {
 }
 
 bool has_long_number(std::string_view text) {
-  int digits = 0;
-  for (const char c : text) {
-    digits = c >= '0' && c <= '9' ? digits + 1 : 0;
-    if (digits == 4) return true;
+  // Every text in every frame comes through here. Checking each run of four from its end lets a
+  // character that isn't a digit rule out the three runs after it too.
+  constexpr std::size_t length = 4;
+  for (std::size_t start = 0; start + length <= text.size();) {
+    std::size_t end = start + length;
+    while (text[end - 1] >= '0' && text[end - 1] <= '9') {
+      if (--end == start) return true;
+    }
+    start = end;
   }
   return false;
 }

@@ -215,7 +215,7 @@ std::vector<float> Stage::control_positions() const {
 // scene, which are only known after drawing. So a change is reported after the frame that shows it,
 // and again when its animation has ended.
 void Stage::notify_changes() {
-  const std::uint64_t now = SDL_GetTicks64();
+  const std::uint64_t now = last_tick_ms_;
   const bool running = session_.running();
   const bool animation_ended = was_animating_ && !scene_.moving();
   was_animating_ = scene_.moving();

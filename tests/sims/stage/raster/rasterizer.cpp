@@ -173,6 +173,50 @@ TEST_CASE("Moving the end of a long line redraws only that end", "[rasterizer]")
   CHECK(kept.rasterizer.picture().pixels == fresh.rasterizer.picture().pixels);
 }
 
+TEST_CASE("Adding or removing a shape leaves those after it alone", "[rasterizer]") {
+  constexpr int tile = Rasterizer::tile;
+  Sheet sheet;
+  const auto with_circles = [&](int count) {
+    return sheet.draw([&](ImDrawList& draw_list) {
+      for (int i = 0; i < count; ++i) draw_list.AddCircleFilled({8, 8}, 5, black);
+      draw_list.AddCircleFilled({60, 40}, 30, red);
+    });
+  };
+  with_circles(0);
+  for (const int count : {1, 3, 0})
+    CHECK(with_circles(count) == std::vector<PixelBox>{{0, 0, tile, tile}});
+}
+
+TEST_CASE("A picture stays right while its shapes come, go, repeat and swap places",
+          "[rasterizer]") {
+  const auto draw_shape = [](ImDrawList& draw_list, unsigned number) {
+    const ImVec2 at{static_cast<float>(number * 37 % 120) - 10.3f,
+                    static_cast<float>(number * 23 % 80)};
+    const ImU32 color = IM_COL32(20 * number, 90, 255 - 20 * number, number % 2 ? 255 : 120);
+    if (number % 3 == 0) draw_list.AddCircleFilled(at, 28, color);
+    if (number % 3 == 1) draw_list.AddRectFilled(at, {at.x + 40, at.y + 30}, color);
+    if (number % 3 == 2) draw_list.AddLine(at, {50, 40}, color, 4.5f);
+  };
+  distributed::Generator random{5};
+  Sheet kept;
+  std::vector<unsigned> shapes{0, 1, 2, 3, 4, 5};
+  for (int round = 0; round < 300; ++round) {
+    const auto anywhere = [&] {
+      return shapes.begin() + static_cast<int>(random() % shapes.size());
+    };
+    const auto place = anywhere();
+    if (round % 3 == 0) shapes.insert(place, static_cast<unsigned>(random() % 12));
+    if (round % 3 == 1) std::iter_swap(place, anywhere());
+    if (round % 3 == 2) shapes.erase(place);
+    kept.draw([&](ImDrawList& draw_list) {
+      for (const unsigned shape : shapes) draw_shape(draw_list, shape);
+    });
+    Rasterizer fresh;
+    fresh.draw(kept.context, {.size = {100, 80}});
+    REQUIRE(kept.rasterizer.picture().pixels == fresh.picture().pixels);
+  }
+}
+
 TEST_CASE("A picture brought up to date is the picture drawn anew", "[rasterizer]") {
   Sheet kept{1.5f};
   distributed::Generator random{11};
