@@ -16,6 +16,9 @@ microsims_glob(cast_sources . cast/*.cpp)
 add_library(stage-draw STATIC ${draw_sources} ${cast_sources})
 target_link_libraries(stage-draw PUBLIC stage-model imgui PRIVATE own-code)
 add_font_data(stage-draw)
+if(EMSCRIPTEN)
+  set_source_files_properties(draw/draw_list.cpp PROPERTIES COMPILE_OPTIONS "-Os;-finline-functions")  # runs for every shape
+endif()
 compile_together(stage-draw)
 precompile(stage-draw sims)
 

@@ -25,6 +25,13 @@ bool suits_wide_board(const Box& area) {
   return text >= std::min(smallest_text - 0.1f, narrow_sizes[0] * scale_to_fit(narrow_board, area));
 }
 
+void draw_line_of_text(DrawList& list, const Face& face, Point corner, ImU32 color,
+                       std::string_view line) {
+  const DrawList::Shape shape{list, ShapeKey{"text"}.add(face, corner, color).add_each(line)};
+  // draw() rounds the position down.
+  if (!shape.is_copied()) face.draw(list, corner + Point{0.5f, 0}, face.line_height(), color, line);
+}
+
 struct HandPose {
   Point tip;
   Point way;  // the diagonal from the fingertip to the wrist
@@ -171,6 +178,7 @@ Box Board::text(const Anchor& where, std::string_view words, const Type& type) c
   const float pitch = line_spacing * em(type.size);
   const float height = face.line_height();
   const Seats seats = column(static_cast<int>(lines.size()), at, pitch);
+  const ImU32 color = shade(type.color ? type.color : theme().text);
   float widest = 0;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const std::string_view line = lines[i];
@@ -178,9 +186,7 @@ Box Board::text(const Anchor& where, std::string_view words, const Type& type) c
     widest = std::max(widest, width);
     const Point corner = to_canvas(seats[static_cast<int>(i)]) -
                          Point{anchor * width * pixels_per_unit_, height / 2};
-    // draw() rounds the position down.
-    face.draw(canvas_.draw_list(), corner + Point{0.5f, 0}, height,
-              shade(type.color ? type.color : theme().text), line);
+    draw_line_of_text(canvas_.draw_list(), face, corner, color, line);
     // Glyphs fill only the middle of a line's height.
     canvas_.occupied_areas().push_back(
         {{corner.x, corner.y + 0.15f * height, width * pixels_per_unit_, 0.7f * height},

@@ -65,6 +65,10 @@ ImU32 Pen::shade(ImU32 color) const {
   return mixed(color, (theme().region & ~IM_COL32_A_MASK) | (color & IM_COL32_A_MASK), state_.fade);
 }
 
+DrawList::Shape Pen::begin_shape(ShapeKey key) const {
+  return {canvas_.draw_list(), key.add(state_, theme().region)};
+}
+
 Point Pen::to_canvas(Point point) const {
   return state_.origin + state_.across * point.x + state_.down * point.y;
 }
@@ -87,6 +91,9 @@ void Pen::disc(Point center, float radius, Paint paint) const {
 }
 
 void Pen::oval(Point center, float radius_x, float radius_y, ImU32 color) const {
+  const DrawList::Shape shape =
+      begin_shape(ShapeKey{"oval"}.add(center, radius_x, radius_y, color));
+  if (shape.is_copied()) return;
   const Route circle = arc({}, radius_x, 0, full_turn);
   Route outline;
   for (const Point point : circle.points())
@@ -95,6 +102,8 @@ void Pen::oval(Point center, float radius_x, float radius_y, ImU32 color) const 
 }
 
 void Pen::box(const Box& box, float radius, Paint paint) const {
+  const DrawList::Shape shape = begin_shape(ShapeKey{"box"}.add(box, radius, paint));
+  if (shape.is_copied()) return;
   if (!paint.fill) return polygon(outline_of(box, radius), paint);
   // A border of whole pixels is equally thick on every side.
   const float pixel = canvas_.fonts().scale / scale();
@@ -112,7 +121,9 @@ void Pen::fill_box(const Box& box, float radius, ImU32 color) const {
   const Box placed = to_canvas(box);
   if (radius * scale() > fonts.discs.back().radius * fonts.scale ||
       (!is_disc && state_.across.y != 0)) {
-    return polygon(outline_of(box, radius), {color});
+    const DrawList::Shape shape = begin_shape(ShapeKey{"large box"}.add(box, radius, color));
+    if (!shape.is_copied()) polygon(outline_of(box, radius), {color});
+    return;
   }
   if (is_disc) return canvas_.disc(placed.center(), radius * scale(), shade(color));
   // Straight edges aren't antialiased, so put them on whole pixels, where the corners meet them.
@@ -123,6 +134,9 @@ void Pen::fill_box(const Box& box, float radius, ImU32 color) const {
 }
 
 void Pen::polygon(const Route& outline, Paint paint) const {
+  const DrawList::Shape shape =
+      begin_shape(ShapeKey{"polygon"}.add_each(outline.points()).add(paint));
+  if (shape.is_copied()) return;
   if (paint.fill) fill_polygon(canvas_.draw_list(), to_canvas(outline).points(), shade(paint.fill));
   if (!paint.stroke) return;
   Route loop = outline;
@@ -133,6 +147,9 @@ void Pen::polygon(const Route& outline, Paint paint) const {
 // Dear ImGui miters its joins, so the line is split at each sharp corner, which gets a disc like the
 // ends do.
 void Pen::line(const Route& route, ImU32 color, float width) const {
+  const DrawList::Shape shape =
+      begin_shape(ShapeKey{"line"}.add_each(route.points()).add(color, width));
+  if (shape.is_copied()) return;
   const Route placed = to_canvas(route);
   const std::span<const Point> points = placed.points();
   const float thickness = std::max(width * scale(), 1.f);
@@ -152,6 +169,9 @@ void Pen::line(const Route& route, ImU32 color, float width) const {
 }
 
 void Pen::dashes(const Route& route, ImU32 color, float width, float dash, float gap) const {
+  const DrawList::Shape shape =
+      begin_shape(ShapeKey{"dashes"}.add_each(route.points()).add(color, width, dash, gap));
+  if (shape.is_copied()) return;
   const float length = route.length();
   const int count = static_cast<int>((length + gap) / (dash + gap));
   for (int i = 0; i < count; ++i) {
@@ -167,6 +187,9 @@ void Pen::dashed_box(const Box& box, ImU32 color, float width) const {
 }
 
 void Pen::path(const char* svg, Paint paint) const {
+  const DrawList::Shape shape =
+      begin_shape(ShapeKey{"path"}.add_each(std::string_view{svg}).add(paint));
+  if (shape.is_copied()) return;
   while (*svg != 0) {
     const Contour contour = take_contour(svg);
     contour.is_closed ? polygon(contour.route, paint)

@@ -67,6 +67,10 @@ class Pen {
   /// See take_contour() for what the path may contain.
   void path(const char* svg, Paint paint) const;
 
+  /// Begins a shape that may be copied from the previous frame. See draw/draw_list.hpp. The key needs
+  /// all that the shape depends on, except for the pen's own place and fade.
+  DrawList::Shape begin_shape(ShapeKey key) const;
+
   /// CSS pixels per unit.
   float scale() const { return state_.scale; }
   Point to_canvas(Point point) const;

@@ -11,6 +11,8 @@ namespace {
 constexpr float token_radius = 50, token_depth = 12;
 
 void draw_token(Board& board, const Hue& hue) {
+  const DrawList::Shape shape = board.begin_shape(ShapeKey{"token"}.add(hue));
+  if (shape.is_copied()) return;
   board.disc({4, 15}, token_radius, {rgb(0x16202e, 0x24)});
   board.disc({0, token_depth}, token_radius, {hue.edge});
   board.box({-token_radius, 0, 2 * token_radius, token_depth}, 0, {hue.edge});

@@ -30,11 +30,14 @@ float wire_width(const Board& board) {
 void draw_wire(Board& board, const Route& route, Color color, bool is_past) {
   const float width = wire_width(board), head = 2.4f * width;
   const ImU32 paint = color == Color::idle ? board.theme().rail : board.hue(color).fill;
+  const Pen::Scope noun = board.as_noun(color);
+  const Pen::Scope faint = board.fade(is_past ? past_fade : 0);
+  const DrawList::Shape shape =
+      board.begin_shape(ShapeKey{"wire"}.add_each(route.points()).add(paint, width));
+  if (shape.is_copied()) return;
   const Route shaft = route.trimmed(0, head);
   const Point tip = route.at(1), base = shaft.at(1);
   const Point half = (tip - base).unit().normal() * (1.15f * width);
-  const Pen::Scope noun = board.as_noun(color);
-  const Pen::Scope faint = board.fade(is_past ? past_fade : 0);
   board.line(shaft.rounded(corner_radius * width), paint, width);
   board.polygon({between(tip, base, 0.1f), base + half, base - half}, {paint, paint});
 }
@@ -47,10 +50,14 @@ void draw_wire_segment(Board& board, const Route& route, Color color) {
 
 void draw_idle_wire(Board& board, const Route& route, bool is_dotted) {
   const float width = wire_width(board);
-  const Route smooth = route.rounded(corner_radius * width);
+  const ImU32 paint = board.theme().rail;
   const Pen::Scope noun = board.as_noun(Color::idle);
-  is_dotted ? board.dashes(smooth, board.theme().rail, idle_width * width, 0, 1.3f * width)
-            : board.line(smooth, board.theme().rail, idle_width * width);
+  const DrawList::Shape shape = board.begin_shape(
+      ShapeKey{"idle wire"}.add_each(route.points()).add(paint, width, is_dotted));
+  if (shape.is_copied()) return;
+  const Route smooth = route.rounded(corner_radius * width);
+  is_dotted ? board.dashes(smooth, paint, idle_width * width, 0, 1.3f * width)
+            : board.line(smooth, paint, idle_width * width);
 }
 
 void draw_wires(Board& board, std::span<const Wire> wires) {

@@ -54,7 +54,7 @@ float Tweens::entrance(std::string_view key, float seconds, bool immediately) {
   return toward(key, 1, seconds, immediately);
 }
 
-Canvas::Canvas(const Box& region, const Theme& theme, const Fonts& fonts, ImDrawList& draw_list,
+Canvas::Canvas(const Box& region, const Theme& theme, const Fonts& fonts, DrawList& draw_list,
                Tweens& tweens, Pointer& pointer, MessageHighlight& message_highlight,
                bool reduced_motion, bool for_print)
     : region_(region),

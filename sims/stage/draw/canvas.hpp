@@ -23,6 +23,7 @@
 
 #include "stage/draw/answer.hpp"
 #include "stage/draw/breakpoints.hpp"
+#include "stage/draw/draw_list.hpp"
 #include "stage/draw/pointer.hpp"
 #include "stage/draw/theme.hpp"
 #include "stage/font/fonts.hpp"
@@ -115,7 +116,7 @@ struct MessageHighlight {
 
 class Canvas {
  public:
-  Canvas(const Box& region, const Theme& theme, const Fonts& fonts, ImDrawList& draw_list,
+  Canvas(const Box& region, const Theme& theme, const Fonts& fonts, DrawList& draw_list,
          Tweens& tweens, Pointer& pointer, MessageHighlight& message_highlight, bool reduced_motion,
          bool for_print = false);
 
@@ -126,7 +127,7 @@ class Canvas {
   bool for_print() const { return for_print_; }
   /// Returns `words`, a prompt such as "Click a node", or an empty string when drawing for print.
   std::string_view call_to_action(std::string_view words) const { return for_print_ ? "" : words; }
-  ImDrawList& draw_list() const { return *draw_list_; }
+  DrawList& draw_list() const { return *draw_list_; }
   const Face& face(TextSize size) const;
   const Fonts& fonts() const { return *fonts_; }
 
@@ -301,7 +302,7 @@ class Canvas {
   Box region_;
   const Theme* theme_;
   const Fonts* fonts_;
-  ImDrawList* draw_list_;
+  DrawList* draw_list_;
   Tweens* tweens_;
   Pointer* pointer_;
   MessageHighlight* message_highlight_;

@@ -14,6 +14,7 @@ bool DrawContext::set_pixel_ratio(float pixel_ratio) {
   if (std::abs(pixel_ratio - pixel_ratio_) < 0.01f) return false;
   pixel_ratio_ = pixel_ratio;
   fonts_ = load_fonts(atlas_, pixel_ratio);
+  draw_list_.forget_shapes();
   shared_.CurveTessellationTol = 1.25f;
   shared_.SetCircleTessellationMaxError(0.3f / pixel_ratio);
   shared_.InitialFlags = ImDrawListFlags_AntiAliasedLines | ImDrawListFlags_AntiAliasedLinesUseTex |
@@ -31,7 +32,7 @@ void DrawContext::begin(ImVec2 size) {
                               /*renderer_has_textures=*/true);
   }
   shared_.ClipRectFullscreen = {0, 0, size.x, size.y};
-  draw_list_._ResetForNewFrame();
+  draw_list_.begin_frame();
   // Make the antialiasing fringe one device pixel wide rather than one CSS pixel.
   draw_list_._FringeScale = 1 / pixel_ratio_;
   draw_list_.PushTexture(atlas_.TexRef);

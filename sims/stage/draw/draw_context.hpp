@@ -32,14 +32,14 @@ class DrawContext {
 
   const Fonts& fonts() const { return fonts_; }
   ImFontAtlas& atlas() { return atlas_; }
-  ImDrawList& draw_list() { return draw_list_; }
-  const ImDrawList& draw_list() const { return draw_list_; }
+  DrawList& draw_list() { return draw_list_; }
+  const DrawList& draw_list() const { return draw_list_; }
 
  private:
   ImDrawListSharedData shared_;  // comes first because the atlas's destructor writes to it
   ImFontAtlas atlas_;
   Fonts fonts_;
-  ImDrawList draw_list_{&shared_};
+  DrawList draw_list_{&shared_};
   float pixel_ratio_ = 0;
   int frame_count_ = 0;
 };

@@ -75,11 +75,16 @@ Primitive PrimitiveReader::take() {
 }
 
 bool PrimitiveReader::take_if_same(Primitive& earlier) {
-  const bool has_enough = 3 * std::ptrdiff_t{earlier.triangle_count} <= end_ - next_ &&
-                          lowest_index(next_) + earlier.vertex_count <= vertices_.size();
-  if (!has_enough || hash_of_next(earlier) != earlier.hash) return false;
+  const bool can_be_next =
+      earlier.kind == Primitive::Kind::triangles ? has_room_for(earlier) : is_at_rectangle();
+  if (!can_be_next || hash_of_next(earlier) != earlier.hash) return false;
   move_past(earlier);
   return true;
+}
+
+bool PrimitiveReader::has_room_for(const Primitive& primitive) const {
+  return 3 * std::ptrdiff_t{primitive.triangle_count} <= end_ - next_ &&
+         lowest_index(next_) + primitive.vertex_count <= vertices_.size();
 }
 
 void PrimitiveReader::move_past(Primitive& primitive) {
@@ -119,30 +124,34 @@ Primitive PrimitiveReader::next_triangles() const {
 }
 
 // The hash doesn't depend on where in the draw list the primitive is.
-inline std::uint64_t PrimitiveReader::hash_of_next(const Primitive& counts) const {
+inline std::uint64_t PrimitiveReader::hash_of_next(const Primitive& primitive) const {
   std::uint64_t hash = seed_;
-  if (counts.vertex_count == 0) {
+  if (primitive.kind != Primitive::Kind::triangles) {  // two opposite corners decide a rectangle
+    const ImDrawVert* corner = &vertices_[*next_];
+    return hash_combine(hash_combine(hash, hash_of(corner[0])), hash_of(corner[2]));
+  }
+  if (primitive.vertex_count == 0) {
     for (const ImDrawIdx index : std::span{next_, 3})
       hash = hash_combine(hash, hash_of(vertices_[index]));
     return hash;
   }
   const unsigned first = lowest_index(next_);
   const unsigned origin = packed_indices(first, first, first);
-  const ImDrawIdx* const end = next_ + 3 * std::size_t{counts.triangle_count};
+  const ImDrawIdx* const end = next_ + 3 * std::size_t{primitive.triangle_count};
   for (const ImDrawIdx* triangle = next_; triangle != end; triangle += 3)
     hash =
         (hash + (packed_indices(triangle[0], triangle[1], triangle[2]) - origin)) * hash_multiplier;
-  for (const ImDrawVert& vertex : vertices_.subspan(first, counts.vertex_count))
+  for (const ImDrawVert& vertex : vertices_.subspan(first, primitive.vertex_count))
     hash = hash_combine(hash, hash_of(vertex));
   return hash;
 }
 
-PixelBox PrimitiveReader::box_of_next(const Primitive& counts) const {
+PixelBox PrimitiveReader::box_of_next(const Primitive& primitive) const {
   ImVec2 least{FLT_MAX, FLT_MAX};
   ImVec2 most{-FLT_MAX, -FLT_MAX};
-  const bool are_far_apart = counts.vertex_count == 0;
+  const bool are_far_apart = primitive.vertex_count == 0;
   const unsigned first = lowest_index(next_);
-  for (unsigned i = 0; i < (are_far_apart ? 3u : counts.vertex_count); ++i) {
+  for (unsigned i = 0; i < (are_far_apart ? 3u : primitive.vertex_count); ++i) {
     const ImVec2 at = vertices_[are_far_apart ? next_[i] : first + i].pos;
     least = {std::min(least.x, at.x), std::min(least.y, at.y)};
     most = {std::max(most.x, at.x), std::max(most.y, at.y)};

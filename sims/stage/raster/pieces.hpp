@@ -42,9 +42,10 @@ class PrimitiveReader {
 
  private:
   bool is_at_rectangle() const;
+  bool has_room_for(const Primitive& primitive) const;
   Primitive next_triangles() const;
-  std::uint64_t hash_of_next(const Primitive& counts) const;
-  PixelBox box_of_next(const Primitive& counts) const;
+  std::uint64_t hash_of_next(const Primitive& primitive) const;
+  PixelBox box_of_next(const Primitive& primitive) const;
   PixelBox box_between(ImVec2 least, ImVec2 most) const;
   void move_past(Primitive& primitive);
 

@@ -47,7 +47,13 @@ const std::vector<PixelBox>& Rasterizer::draw(const DrawContext& context,
     background_ = options.theme().region;
     if (!bounds.empty()) mark_changed(bounds);
   } else {
-    for (const PixelBox& difference : diff_.differences()) mark_changed(difference);
+    // A piece that moves is usually drawn as an outline, followed by smaller parts inside it.
+    PixelBox marked;
+    for (const PixelBox& difference : diff_.differences()) {
+      if (intersect_boxes(marked, difference) == difference) continue;
+      mark_changed(difference);
+      marked = difference;
+    }
   }
   collect_spans();
   if (changed_spans_.empty()) return changed_boxes_;

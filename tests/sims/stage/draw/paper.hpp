@@ -92,7 +92,7 @@ class Paper {
 
  private:
   void begin() {
-    draw_list_._ResetForNewFrame();
+    draw_list_.begin_frame();
     draw_list_.PushTexture(atlas_.TexRef);
     draw_list_.PushClipRect({0, 0}, {width_, height_});
   }
@@ -111,7 +111,7 @@ class Paper {
   ImFontLoader loader_;
   ImFontAtlas atlas_;
   ImDrawListSharedData shared_;
-  ImDrawList draw_list_{&shared_};
+  DrawList draw_list_{&shared_};
   Fonts fonts_;
 };
 

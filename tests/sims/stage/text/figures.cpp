@@ -80,3 +80,11 @@ TEST_CASE("A separator of digits is one sign", "[figures]") {
   for (const char* good : {",", "\u066b", ""}) CHECK_FALSE(table.set("@decimal", good));
   CHECK(table.decimal() == ".");
 }
+
+TEST_CASE("A long number is four digits in a row, wherever they are", "[figures]") {
+  for (unsigned pattern = 1; pattern < 2048; ++pattern) {
+    std::string text;
+    for (unsigned rest = pattern; rest > 1; rest /= 2) text += rest % 2 ? '7' : 'x';
+    REQUIRE(has_long_number(text) == (text.find("7777") != text.npos));
+  }
+}
