@@ -16,6 +16,7 @@ import { newSite } from './new-site.mjs';
 import { newTextbook } from './textbook.mjs';
 
 const README_OPTIONS = /^tools\/copy \S+ (.*)/m.exec(text('README.md'))[1].split(' ');
+const LIMIT_MB = 5;
 const LESSON = 'quorum-calculator/index.md';
 
 const backupOf = (book, report) => join(book.cwd, /\.microsims-backup\/[\d-]+/.exec(report)[0]);
@@ -52,7 +53,8 @@ test('it gives the book the five with their lessons, and an index page', (t) => 
   assert.deepEqual(keysIn(book), []);
   const bytes = book.files().reduce((sum, path) => sum + statSync(book.at(path)).size, 0);
   t.diagnostic(`${bytes} bytes`);
-  assert.ok(bytes <= Number(/at most ([\d.]+) MB/.exec(text('README.md'))[1]) * 1e6);
+  assert.ok(bytes <= LIMIT_MB * 1e6, `the copy has ${bytes} bytes`);
+  assert.ok(text('README.md').includes(`at most ${LIMIT_MB} MB`), 'the README states the limit');
 });
 
 test('a later run prints only what changed', () => {

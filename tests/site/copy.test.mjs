@@ -28,7 +28,7 @@ test('the five take at most 70 files, with no lesson, translation or offline pag
 });
 
 test('an offline page is under 1 MB plus its typeface, except with the editor', async (t) => {
-  const typeface = (await inlineFontRules()).length; // modules.test.mjs limits this
+  const typeface = (await inlineFontRules()).length; // sizes.test.mjs limits this
   const sizes = SIM_IDS.filter((id) => id !== 'write-a-node').map((id) => [id, statSync(`dist/sims/${id}/offline.html`).size]);
   t.diagnostic(sizes.join(' '));
   assert.deepEqual(sizes.filter(([, bytes]) => bytes >= 1e6 + typeface), []);

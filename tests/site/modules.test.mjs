@@ -1,48 +1,19 @@
-// Each sim's module, and the size of the page that loads it.
+// Each sim's module. sizes.test.mjs limits its size.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
 import { test } from 'node:test';
-import { promisify } from 'node:util';
-import { brotliCompress } from 'node:zlib';
 import { readModule } from '../../web/generator/engine/engine.mjs';
 import { englishTable, SIM_IDS } from '../../web/generator/i18n/tables.mjs';
 
-const BUDGET_KB = 385;
-
-/** The page, the files that it names and its fonts. Write a Node's editor and interpreter come on top. */
-function filesOf(id) {
-  const page = join('dist/sims', id, 'main.html');
-  const named = readFileSync(page, 'utf8').matchAll(/(?:src|href|content)="([^"]+\.(?:js|css|wasm))"/g);
-  const fonts = readdirSync('dist/sims/shared').filter((name) => /^(inter-english-|scene-font)/.test(name));
-  return [
-    page,
-    ...[...named].map(([, file]) => join(page, '..', file)),
-    ...fonts.map((name) => join('dist/sims/shared', name)),
-  ];
-}
-
-test(`a whole page has at most ${BUDGET_KB} KB after Brotli compression`, async (t) => {
-  const bytes = new Map();
-  for (const file of new Set(SIM_IDS.flatMap(filesOf)))
-    bytes.set(file, (await promisify(brotliCompress)(readFileSync(file))).length);
-  const sizes = SIM_IDS.map((id) => ({ id, kb: filesOf(id).reduce((sum, file) => sum + bytes.get(file), 0) / 1000 }));
-  sizes.sort((a, b) => b.kb - a.kb);
-  t.diagnostic(sizes.map(({ id, kb }) => `${id} ${kb.toFixed(1)}`).join(', '));
-  assert.deepEqual(
-    sizes.filter(({ kb }) => kb > BUDGET_KB),
-    [],
-  );
-});
-
 test("a sim's folder has one module, as Emscripten linked it", () => {
   for (const id of SIM_IDS) {
-    const [module, ...others] = filesOf(id).filter((file) => file.endsWith('.wasm'));
-    assert.deepEqual(others, []);
+    const page = readFileSync(`dist/sims/${id}/main.html`, 'utf8');
+    const named = [...page.matchAll(/(?:src|href|content)="([^"]+\.wasm)"/g)].map(([, file]) => file);
     const present = readdirSync(`dist/sims/${id}`).filter((name) => name.endsWith('.wasm'));
-    assert.deepEqual(present, [basename(module)]);
-    assert.ok(readFileSync(module).equals(readModule('build/web', id).wasm), id);
+    assert.equal(present.length, 1, id);
+    assert.deepEqual(named, present);
+    assert.ok(readFileSync(`dist/sims/${id}/${present[0]}`).equals(readModule('build/web', id).wasm), id);
   }
 });
 
