@@ -25,6 +25,13 @@ bool suits_wide_board(const Box& area) {
   return text >= std::min(smallest_text - 0.1f, narrow_sizes[0] * scale_to_fit(narrow_board, area));
 }
 
+void draw_line_of_text(DrawList& list, const Face& face, Point corner, ImU32 color,
+                       std::string_view line) {
+  const DrawList::Shape shape{list, ShapeKey{"text"}.add(face, corner, color).add_each(line)};
+  // draw() rounds the position down.
+  if (!shape.is_copied()) face.draw(list, corner + Point{0.5f, 0}, face.line_height(), color, line);
+}
+
 struct HandPose {
   Point tip;
   Point way;  // the diagonal from the fingertip to the wrist
@@ -126,10 +133,12 @@ float Board::width_of(std::string_view line, const Face& face) const {
 }
 
 std::vector<std::string_view> Board::lines_of(std::string_view words, const Type& type) const {
-  const Face face = face_for(type);
-  return break_lines(words, [&](std::string_view line) {
+  const auto is_narrow_enough = [&, face = face_for(type)](std::string_view line) {
     return type.width <= 0 || width_of(line, face) <= type.width;
-  });
+  };
+  // Most text fits on one line, and then its words needn't be measured one after the other.
+  if (!words.empty() && words.back() != ' ' && is_narrow_enough(words)) return {words};
+  return break_lines(words, is_narrow_enough);
 }
 
 Point Board::measure(std::string_view words, const Type& type) const {
@@ -169,6 +178,7 @@ Box Board::text(const Anchor& where, std::string_view words, const Type& type) c
   const float pitch = line_spacing * em(type.size);
   const float height = face.line_height();
   const Seats seats = column(static_cast<int>(lines.size()), at, pitch);
+  const ImU32 color = shade(type.color ? type.color : theme().text);
   float widest = 0;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const std::string_view line = lines[i];
@@ -176,9 +186,7 @@ Box Board::text(const Anchor& where, std::string_view words, const Type& type) c
     widest = std::max(widest, width);
     const Point corner = to_canvas(seats[static_cast<int>(i)]) -
                          Point{anchor * width * pixels_per_unit_, height / 2};
-    // draw() rounds the position down.
-    face.draw(canvas_.draw_list(), corner + Point{0.5f, 0}, height,
-              shade(type.color ? type.color : theme().text), line);
+    draw_line_of_text(canvas_.draw_list(), face, corner, color, line);
     // Glyphs fill only the middle of a line's height.
     canvas_.occupied_areas().push_back(
         {{corner.x, corner.y + 0.15f * height, width * pixels_per_unit_, 0.7f * height},
