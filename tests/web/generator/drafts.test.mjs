@@ -23,7 +23,7 @@ globalThis.localStorage = {
   },
 };
 let now = 0;
-mock.method(Date, 'now', () => ++now);
+mock.method(Date, 'now', () => (now += 10));
 beforeEach(() => items.clear());
 
 /** An editor on a freshly loaded page, optionally opened by a link with a program. */
@@ -31,7 +31,14 @@ function openTab(linked) {
   const drafts = new Drafts('echo');
   let text = linked ?? drafts.latest()?.text ?? STARTER;
   const undoStack = drafts.open(text);
-  const change = (how) => (next) => drafts.record((text = next), how);
+  // An edit overwrites everything from the first character that differs, unless it says how much was selected.
+  const change = (kind) => (next, selected) => {
+    let same = 0;
+    while (same < text.length && text[same] === next[same]) same++;
+    const removed = selected ?? text.length - same;
+    text = next;
+    drafts.record(text, { kind, removed });
+  };
   return {
     drafts,
     undoStack,
@@ -103,6 +110,63 @@ test('pasting over everything, clearing the editor, a large deletion and an undo
     tab.type('x');
     assert.ok(saved().includes(long), String(lose));
   }
+});
+
+const SHORT = "node.on('echo', (m) => node.reply(m, { ...m.body, type: 'echo_ok' }));";
+
+function fillCheckpoints(tab) {
+  for (let i = 0; i < 12; i++) tab.replace(`// from a script ${i}`);
+}
+
+const backspace = (tab, count) => Array.from({ length: count }, () => tab.edit(tab.text().slice(0, -1)));
+
+test('a short program is kept for good, however it is overwritten and wherever it came from', () => {
+  const origins = { typed: (tab) => tab.edit(SHORT, STARTER.length), piece: (tab) => tab.replace(SHORT) };
+  const losses = {
+    'paste a variant': (tab) => tab.edit(SHORT.replace('echo_ok', 'ok'), SHORT.length),
+    'select all and type': (tab) => tab.edit('x'),
+    cut: (tab) => tab.edit(''),
+    'hold Backspace': (tab) => backspace(tab, SHORT.length),
+    'delete word by word': (tab) => [60, 50, 40, 30, 20].forEach((length) => tab.edit(SHORT.slice(0, length))),
+    undo: (tab) => [50, 20].forEach((length) => tab.undoTo(SHORT.slice(0, length))),
+  };
+  for (const [origin, write] of Object.entries(origins)) {
+    for (const [loss, lose] of Object.entries(losses)) {
+      items.clear();
+      const tab = openTab();
+      write(tab);
+      lose(tab);
+      tab.type('// next');
+      fillCheckpoints(tab);
+      assert.ok(saved().includes(SHORT), `${origin}, ${loss}`);
+    }
+  }
+});
+
+test('deleting part of an old draft keeps it, even among newer checkpoints', () => {
+  const tab = openTab();
+  tab.edit(SHORT);
+  fillCheckpoints(tab);
+  tab.replace(SHORT);
+  tab.edit(SHORT.slice(0, -25));
+  assert.deepEqual(saved().slice(0, 2), [SHORT.slice(0, -25), SHORT]);
+});
+
+test('a deletion keeps the text that another tab has changed meanwhile', () => {
+  openTab().edit(SHORT);
+  const [first, second] = [openTab(), openTab()];
+  backspace(second, 3);
+  first.edit(SHORT.slice(0, -25));
+  assert.deepEqual(saved(), [SHORT.slice(0, -25), SHORT, SHORT.slice(0, -3)]);
+});
+
+test('correcting typos adds no draft', () => {
+  const tab = openTab();
+  for (let i = 0; i < 20; i++) {
+    tab.type('// a tpyo');
+    backspace(tab, 4);
+  }
+  assert.equal(saved().length, 1);
 });
 
 test('checkpoints are limited, but typed programs are never dropped', () => {

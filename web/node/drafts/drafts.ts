@@ -1,15 +1,20 @@
 // The programs that a learner has written for one challenge. They stay in the browser and are never sent anywhere.
 //
-// Typing updates one draft in place. Whenever text would be lost instead (Start Over, a solution, a link, Undo, a large
-// deletion, an edit in another tab), that draft is left as it is and a new one begins. Each draft has its own storage
-// key, so two tabs never overwrite each other's work. One more key holds the latest text, which a new visit opens.
+// Typing updates one draft in place. Whenever text would be lost instead (Start Over, a solution, a link, Undo, a paste
+// or a deletion, an edit in another tab), it stays as a draft of its own. Each draft has its own storage key, so two
+// tabs never overwrite each other's work. One more key holds the latest text, which a new visit opens.
 
 import type { LocalKey } from '../../common/stored';
 import { example, findExampleName, EXAMPLES, storedProgramText } from '../programs';
 import { keysStartingWith, load, remove, store } from './storage';
 
-/** How the editor's text changed. 'replaced' means as a whole, as by Start Over or a piece. 'undone' includes redo. */
-export type Change = 'typed' | 'replaced' | 'undone';
+/** How the editor's text changed. */
+export interface Change {
+  /** 'replaced' means as a whole, as by Start Over or a piece. 'typed' includes pasting, and 'undone' includes redo. */
+  kind: 'typed' | 'replaced' | 'undone';
+  /** How many characters were deleted or overwritten, even if the new text has some of them again. */
+  removed: number;
+}
 
 export interface Draft {
   /** The draft's key in localStorage. */
@@ -31,18 +36,26 @@ export interface Latest {
   replaced: string | undefined;
 }
 
+/** A series of undos, or of edits that shorten the text. It counts as one edit, so holding Backspace loses nothing. */
+interface Series {
+  kind: Change['kind'];
+  /** The text before its first edit. */
+  before: string;
+  /** When that text was last in the editor. */
+  lastSeenAt: number;
+  removed: number;
+}
+
 const MAX_CHECKPOINTS = 10;
-/** If one edit removes at least this many characters, the text before the edit is kept as a separate draft. */
+/** Removing fewer characters than this is a correction, however short the text is. */
+const SMALL_DELETION = 20;
+/** Removing this many characters leaves a checkpoint, however long the text is. */
 const LARGE_DELETION = 80;
 
-/** How many characters of `before` a single edit removed. */
-function removedLength(before: string, after: string): number {
-  const shorter = Math.min(before.length, after.length);
-  let [prefix, suffix] = [0, 0];
-  while (prefix < shorter && before[prefix] === after[prefix]) prefix++;
-  while (prefix + suffix < shorter && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix++;
-  return before.length - prefix - suffix;
-}
+const removesMost = (removed: number, text: string): boolean => removed >= SMALL_DELETION && removed > text.length / 2;
+
+const removesMuch = (removed: number, text: string): boolean =>
+  removed >= SMALL_DELETION && removed >= Math.min(LARGE_DELETION, text.length / 5);
 
 function loadDraft(key: LocalKey): Draft | undefined {
   const { text, savedAt, isCheckpoint } = load(key) ?? {};
@@ -63,8 +76,7 @@ export class Drafts {
   private text = '';
   /** The draft that holds that text, as this tab last saw it. Examples and a link's unedited program have none. */
   private current: Draft | undefined;
-  /** Whether `current` was created by the ongoing series of undos and redos, which may therefore overwrite it. */
-  private isUndoing = false;
+  private series: Series | undefined;
   /** See Latest.replaced. */
   private replaced: string | undefined;
   /**
@@ -133,11 +145,8 @@ export class Drafts {
   /** Saves the editor's text after a change. */
   record(text: string, change: Change): void {
     this.latest(); // Saves any text from an older release as a draft before we overwrite it below.
-    const removed = change === 'typed' ? removedLength(this.text, text) : 0;
-    const isRewrite = removed >= LARGE_DELETION && removed > this.text.length / 2;
-    if (change === 'replaced' || isRewrite || (change === 'undone' && this.replacementTexts.has(text)))
-      this.replaceWith(text, change);
-    else this.editTo(text, change, removed);
+    if (this.isReplacement(text, change)) this.replaceWith(text, change);
+    else this.editTo(text, change);
     this.text = this.lastSeenLatestText = text;
     const which = findExampleName(this.challenge, text);
     store(this.latestKey, { text, typed: this.isTyped, replaced: this.replaced, which, inHistory: true });
@@ -147,39 +156,46 @@ export class Drafts {
     for (const draft of this.all()) if (draft.text === text) remove(draft.key);
   }
 
-  /** Switches to another draft for `text`, and keeps what the learner had typed. */
-  private replaceWith(text: string, change: Change): void {
-    if (this.isTyped) {
+  private isReplacement(text: string, { kind, removed }: Change): boolean {
+    if (kind === 'typed') return removesMost(removed, this.text);
+    return kind === 'replaced' || this.replacementTexts.has(text);
+  }
+
+  /** Switches to another draft for `text`, and keeps what the learner had typed or has just typed over. */
+  private replaceWith(text: string, { kind }: Change): void {
+    if (this.isTyped || (kind === 'typed' && this.isWorthKeeping(this.text))) {
       this.persist(this.text); // Another tab may have changed or deleted it.
       this.replaced = this.text;
     }
     this.replacementTexts.add(this.text).add(text);
-    this.isUndoing = false;
-    this.current = change === 'typed' ? this.persist(text) : (this.find(text) ?? this.add(text, true));
+    this.series = undefined;
+    this.current = kind === 'typed' ? this.persist(text) : (this.find(text) ?? this.add(text, true));
   }
 
-  /**
-   * Updates the current draft in place, or starts a new one if that would lose text. `removed` counts the deleted
-   * characters.
-   */
-  private editTo(text: string, change: Change, removed: number): void {
+  /** Updates the current draft in place, and keeps the earlier text if the edit loses much of it. */
+  private editTo(text: string, { kind, removed }: Change): void {
+    // The earlier text must be listed as older than the edit, which happens in the same millisecond.
+    const series: Series =
+      this.series?.kind === kind ? this.series : { kind, before: this.text, lastSeenAt: Date.now() - 1, removed: 0 };
+    series.removed += removed;
     const stored = this.current && loadDraft(this.current.key);
     const ownDraft = stored?.text === this.text ? stored : undefined; // If it differs, another tab edited it.
-    const losesText = change === 'undone' ? !this.isUndoing : removed >= LARGE_DELETION;
-    if (ownDraft && !losesText && this.isWorthKeeping(text)) {
+    const isInPlace = ownDraft && this.isWorthKeeping(text);
+    if (isInPlace) {
       this.current = storeDraft({ ...ownDraft, text, savedAt: Date.now(), isCheckpoint: false });
-      this.isUndoing &&= change === 'undone';
-      return;
+    } else {
+      this.current = this.persist(text);
+      if (ownDraft && removed === 1) remove(ownDraft.key); // The learner has backspaced all the way to the example.
     }
-    const existing = this.find(text);
-    this.current = this.persist(text);
-    this.isUndoing = change === 'undone' && !existing;
-    if (ownDraft && this.current && !existing) {
-      storeDraft({ ...ownDraft, isCheckpoint: true });
-      this.dropOldCheckpoints();
-    } else if (ownDraft && !this.current && removed === 1) {
-      remove(ownDraft.key); // The learner has backspaced all the way to the example.
-    }
+    this.keepTextBefore(series);
+    const continues = isInPlace && (kind === 'undone' || text.length < this.text.length);
+    this.series = continues ? series : undefined;
+  }
+
+  private keepTextBefore({ kind, before, lastSeenAt, removed }: Series): void {
+    if (removesMost(removed, before)) this.persist(before, lastSeenAt);
+    else if ((kind === 'undone' || removesMuch(removed, before)) && !this.find(before))
+      this.add(before, true, lastSeenAt);
   }
 
   /** Makes sure that a permanent draft has this text. */

@@ -22,6 +22,7 @@ import {
   keymap,
   lineNumbers,
   type DecorationSet,
+  type ViewUpdate,
 } from '@codemirror/view';
 import { element } from '../../common/element';
 import type { Change } from '../drafts/drafts';
@@ -125,13 +126,23 @@ const invisibleCharacters = highlightSpecialChars({
   },
 });
 
+function changeIn({ changes, transactions }: ViewUpdate): Change {
+  let removed = 0;
+  changes.iterChangedRanges((from, to) => {
+    removed += to - from;
+  });
+  const hasEvent = (event: string) => transactions.some((each) => each.isUserEvent(event));
+  if (hasEvent('replace')) return { kind: 'replaced', removed };
+  return { kind: hasEvent('undo') || hasEvent('redo') ? 'undone' : 'typed', removed };
+}
+
 export class Editor {
   private readonly view: EditorView;
   private readonly extensions: Extension;
   readonly findBar: FindBar;
 
   /** `onChange` is called after every edit, but not after open(). */
-  constructor(host: HTMLElement, run: () => void, onChange: (changeKind: Change) => void) {
+  constructor(host: HTMLElement, run: () => void, onChange: (change: Change) => void) {
     this.extensions = [
       keymap.of([
         ...['Mod-Enter', 'Ctrl-Enter'].map((key) => ({ key, run: () => (run(), true) })),
@@ -151,11 +162,7 @@ export class Editor {
       }),
       // Translate the phrases that CodeMirror has for screen readers.
       EditorState.phrases.of({ 'Selection deleted': say('selectionDeleted'), Completions: say('completions') }),
-      EditorView.updateListener.of(({ docChanged, transactions }) => {
-        const hasEvent = (event: string) => transactions.some((each) => each.isUserEvent(event));
-        if (docChanged)
-          onChange(hasEvent('replace') ? 'replaced' : hasEvent('undo') || hasEvent('redo') ? 'undone' : 'typed');
-      }),
+      EditorView.updateListener.of((update) => update.docChanged && onChange(changeIn(update))),
     ];
     host.replaceChildren();
     const root = host.attachShadow({ mode: 'open' });
