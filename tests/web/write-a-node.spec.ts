@@ -178,6 +178,28 @@ test('Redo and the list of drafts bring back what Undo replaced, by keyboard', a
   await expect(draftRows(page)).toHaveText([/Tuesday/]);
 });
 
+test('pasting a similar program over a short one leaves a draft of it', async ({ page }) => {
+  await open(page);
+  for (const name of ['first', 'second']) {
+    await editor(page).press('Control+a');
+    await editor(page).evaluate((content, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', text);
+      content.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    }, `node.on('generate', (m) => node.reply(m, { type: 'generate_ok', id: '${name}' + Math.random() }));`);
+  }
+  await button(page, editorTexts.drafts).click();
+  await expect(draftRows(page)).toContainText(['second', 'first']);
+});
+
+test("on the student page, the editor has the window's height", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto('/sims/write-a-node/students.html');
+  await untilReady(page.frame('sim')!);
+  await expect(page.locator('iframe')).toBeInViewport({ ratio: 1 });
+  expect((await page.frame('sim')!.locator('.editor').boundingBox())!.height).toBeGreaterThan(450);
+});
+
 test('two tabs keep their own programs, and each can open the other’s', async ({ page, context }) => {
   await open(page);
   await typeAtEnd(page, '// first');
@@ -488,7 +510,7 @@ test.describe('on a phone', () => {
   });
 
   for (const language of ['en', 'de', 'es', 'zh']) {
-    test(`each tab has its whole label on one line: ${language}`, async ({ page }) => {
+    test(`each tab has its whole label on one line, and no menu cuts off an option: ${language}`, async ({ page }) => {
       await page.setViewportSize({ width: 320, height: 568 });
       await open(page, `?story=0&lang=${language}`);
       await expect(page.locator('#hints-tab')).toBeVisible();
@@ -500,6 +522,22 @@ test.describe('on a phone', () => {
         }),
       );
       expect(broken).toEqual([]);
+
+      await page.setViewportSize({ width: 360, height: 640 });
+      for (const challenge of ['unique-ids', 'raft']) {
+        await page.evaluate((id) => microsim.set('challenge', id), challenge);
+        await expect(page.locator('.controls select:visible')).toHaveCount(challenge === 'raft' ? 2 : 1);
+        const cutOff = await page.locator('.controls select:visible').evaluateAll((menus) =>
+          menus.flatMap((menu) => {
+            const { offsetWidth, style } = menu as HTMLSelectElement;
+            style.cssText = 'position: fixed; width: max-content; max-width: none';
+            const needed = (menu as HTMLElement).offsetWidth;
+            style.cssText = '';
+            return needed > offsetWidth ? [`${menu.textContent}: ${offsetWidth} of ${needed} px`] : [];
+          }),
+        );
+        expect(cutOff).toEqual([]);
+      }
     });
   }
 });

@@ -37,6 +37,7 @@ export function studentsHtml(sim, about, locale) {
   const reviewItem = ({ question }, i) =>
     `<li>${questionElement(sim, tasks.length + i + 1, toHtml(locale.prose(question)))}</li>`;
   return locale.fill('students.html', {
+    id: sim.id,
     title: sim.title,
     sentence: about.sentence,
     frame: sim.height + 2,
