@@ -7,12 +7,17 @@ import { stringify } from 'csv-stringify/browser/esm/sync';
 /** Excel spills a cell of over 32,767 characters into the next row. */
 const MAX_CELL_LENGTH = 32_000;
 
+/** A spreadsheet would run a cell that looks like a formula. */
+const FORMULA = /^(?=[\s"]*[=+@＝＋＠－-])/;
+
 /**
- * A spreadsheet would run a cell that looks like a formula. Where its separator is a semicolon, it ignores our quotes and
- * starts a cell at every semicolon and line break. A quote in that place would swallow the rows that follow.
- * @param {string} text
+ * Where its separator is a semicolon, a spreadsheet ignores our quotes and starts a cell at every semicolon and line
+ * break. A quote in that place would swallow the rows that follow.
  */
-const withoutFormulas = (text) => text.replace(/(?<=^|[;\n])(?=[\s"]*[=+@＝＋＠－-])|(?<=[;\n])(?= *("|$))/g, "'");
+const RISKY_BREAK = /(?<=[;\n])(?=[^\S\n]*[=+@＝＋＠－"-]| *$)/g;
+
+/** Any first character makes a cell text. Within an answer, a no-break space does that and leaves a list readable. @param {string} text */
+const withoutFormulas = (text) => text.replace(RISKY_BREAK, '\u00a0').replace(FORMULA, "'");
 
 /** @param {string} whole */
 function cellOf(whole) {
