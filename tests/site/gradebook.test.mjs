@@ -29,14 +29,12 @@ const puzzle = (id, replay = '') => ({
 });
 const question = (id, title, answer = '') => ({ kind: 'question', id, title, isOptional: false, answer });
 const handIn = (name, week, tasks, time = 1, sender = '') =>
-  writeSubmission(
-    { id: `week-${week}`, title: `Week ${week}`, tasks },
-    'https://school.example/sims/',
+  writeSubmission({ id: `week-${week}`, title: `Week ${week}`, tasks }, 'https://school.example/sims/', {
     name,
-    '2027',
+    date: '2027',
     time,
     sender,
-  );
+  });
 const week4 = (name, replay, answer, time) =>
   handIn(name, 4, [question('ring', QUESTION, answer), puzzle('survive', replay)], time);
 

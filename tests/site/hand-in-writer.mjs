@@ -15,7 +15,7 @@ export const { writeSubmission } = handIns;
 const { resultOf } = await load('web/page/results/report.ts');
 
 /** Hands in the same work again, with today's writer. */
-export function withCode({ name, date, works, pages, time }, tag = 'en') {
+export function withCode({ name, date, works, pages = [], time = 0 }, tag = 'en') {
   Object.assign(words.all, completeTable('shared', tag));
   const results = works.map(({ lesson, puzzles, answers }) =>
     resultOf(lesson, `https://school.example/sims/${lesson.id}/main.html`, {
@@ -26,7 +26,7 @@ export function withCode({ name, date, works, pages, time }, tag = 'en') {
         .map(({ title, wasShown, replay: { link } }) => ({ id: link.task, title, wasShown, replay: link.query })),
     }),
   );
-  return handIns.writeHandIn(results, name, date, pages, time);
+  return handIns.writeHandIn(results, pages, { name, date, time, sender: '' });
 }
 
 /** Returns a function that picks an item. @param {number} seed */

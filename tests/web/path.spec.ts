@@ -1,7 +1,7 @@
 // The learning path: its order, the progress that the front page shows along it, and Clear progress.
 
 import { expect, type Page, test } from './shared-tab';
-import { advance, commands, openHost, openRecap, openStory, storyAction, takeTurn, target, untilReady } from './sim';
+import { advance, commands, openHost, openPlain, openRecap, openStory, storyAction, takeTurn, target, untilReady } from './sim';
 import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
 import { fill } from '../sentence.mjs';
 import path from '../../shell-html/data/path.json';
@@ -182,6 +182,16 @@ test('cleared progress stays cleared with a sim open in another tab, where it ca
   await expect.poll(() => isFirstStepDone(page).catch(() => 'loading')).toBe(false);
   expect(await stored(page, 'finished')).toBeNull();
   await finishFirstStep(page);
+});
+
+test("a figure in another tab loses its first goal's tick when the progress is cleared", async ({ page, context }) => {
+  const home = await context.newPage();
+  await openWith(home, { finished: ['quorum-calculator/goal-read-back'], played: ['paxos'] });
+  await openPlain(page);
+  const progress = () => page.evaluate(() => microsim.ready.then(() => microsim.progress())).catch(() => 'read-back');
+  expect(await progress()).toContain('read-back');
+  await clear(home);
+  await expect.poll(progress).not.toContain('read-back');
 });
 
 test('a scored page keeps its score when the progress is cleared, and stores only what is done afterward', async ({ page, context }) => {

@@ -4,7 +4,7 @@ import { expect, type Frame, type Page, test } from '@playwright/test';
 import site from '../../shell-html/texts.json';
 import { ERASED_KEY, PROGRESS, SETTINGS, TAB, WRITING } from '../../web/common/stored';
 import report from '../../web/page/results/results.texts.json';
-import { openDialog, openPlain, untilReady } from './sim';
+import { openDialog, openPlain, openStory, takeTurn, untilReady } from './sim';
 
 const NODE = '/sims/write-a-node/main.html';
 const STUDENTS = '/sims/quorum-calculator/students.html';
@@ -80,6 +80,46 @@ test('clearing keeps what a student wrote, and erasing leaves nothing, in any ta
 
   await answerBox(lesson).fill('Bob says five');
   await expect(page.locator('#answers dd')).toHaveText('Bob says five');
+});
+
+test('clearing and erasing reach the other tabs when storage is full', async ({ page, context }) => {
+  await context.addInitScript(() => {
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (...entry) {
+      if (this === localStorage) throw new DOMException('', 'QuotaExceededError');
+      setItem.apply(this, entry);
+    };
+  });
+  const [editor, sim, home] = [await context.newPage(), await context.newPage(), await context.newPage()];
+  await writeProgram(editor);
+  await openStory(sim);
+  await takeTurn(sim);
+  await page.goto(RESULTS);
+  await expect(page.locator('#total')).toContainText('1');
+  await home.goto('/');
+  home.once('dialog', (question) => question.accept());
+  await home.getByRole('button', { name: site['gallery.clear'] }).click();
+  await expect(page.locator('#total')).toHaveText(report.results_nothing);
+  const isDone = () => sim.evaluate(() => microsim.ready.then(() => microsim.story().steps[0]!.done)).catch(() => true);
+  await expect.poll(isDone).toBe(false);
+
+  expect(await program(editor)).toContain('Ada');
+  await erase(page);
+  await expect.poll(() => program(editor)).not.toContain('Ada');
+});
+
+test("a sim's open results follow the progress in other tabs", async ({ page, context }) => {
+  await openPlain(page);
+  await openDialog(page, 'results');
+  await expect(page.locator('.report li')).not.toHaveCount(0);
+  const home = await context.newPage();
+  await home.goto('/');
+  await home.evaluate(() => localStorage.setItem('microsims-solved', 'quorum-calculator/resize'));
+  await expect(page.locator('.report .earned')).toHaveCount(1);
+  home.once('dialog', (question) => question.accept());
+  await home.reload();
+  await home.getByRole('button', { name: site['gallery.clear'] }).click();
+  await expect(page.locator('.report .earned')).toHaveCount(0);
 });
 
 test('a link has its program after the "#", an old one still opens, and erasing takes it out of the URL', async ({

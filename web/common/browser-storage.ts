@@ -65,8 +65,16 @@ export function stopStoring(): void {
   globalThis.microsimErasure = 'outdated';
 }
 
-/** Tells every page of this origin that the work has been erased. */
-export function announceErasure(): void {
+/** For a page that hears of an erasure which storage couldn't record. */
+export function noteErasure(): void {
   emptyTab();
-  attempt(() => localStorage.setItem(ERASED_KEY, `${Date.now()}`));
+  stopStoring();
+}
+
+/** Tells every page of this origin that the work has been erased. Returns false if storage is full or blocked. */
+export function announceErasure(): boolean {
+  emptyTab();
+  const time = `${Date.now()}`;
+  attempt(() => localStorage.setItem(ERASED_KEY, time));
+  return lastErasure() === time;
 }

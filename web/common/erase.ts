@@ -2,6 +2,7 @@
 
 import { announceErasure } from './browser-storage';
 import { restartPage } from './restart';
+import { shareErasure } from './share-work';
 import { keysStartingWith, remove } from './storage';
 import { PROGRESS, SETTINGS, WRITING } from './stored';
 
@@ -20,6 +21,6 @@ function overwriteClipboard(): void {
 export function eraseEverything(): void {
   overwriteClipboard();
   for (const key of [...PROGRESS, ...WRITING, ...SETTINGS].flatMap(keysStartingWith)) remove(key);
-  announceErasure();
+  if (!announceErasure()) shareErasure();
   restartPage();
 }

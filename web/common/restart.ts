@@ -3,6 +3,7 @@
 import { catchUpWithErasure, predatesErasure, stopStoring } from './browser-storage';
 import { reloadAs } from './hand-over';
 import { embedded } from './host-page';
+import { WORK_EVENT } from './storage';
 import { PARAMETERS } from './stored';
 import { navigationOf, repairedQuery } from './url';
 
@@ -23,7 +24,7 @@ export function restartPage(): void {
 export function restartOnErasure(): void {
   const check = () => predatesErasure() && restartPage();
   check();
-  for (const type of ['storage', 'pageshow']) addEventListener(type, check);
+  for (const type of ['storage', 'pageshow', WORK_EVENT]) addEventListener(type, check);
   // A tab that was closed or on another site comes back with its old URL.
   if (catchUpWithErasure() && navigationOf(window)?.type !== 'navigate') restartPage();
 }

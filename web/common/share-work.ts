@@ -2,7 +2,7 @@
 // Firefox gives every file storage of its own.
 
 import { attempt } from './attempt.mjs';
-import { predatesErasure } from './browser-storage';
+import { noteErasure, predatesErasure } from './browser-storage';
 import {
   hasUnsavedWork,
   holder,
@@ -29,17 +29,25 @@ interface TabMessage {
   work?: Record<string, string | null>;
 }
 
+const ERASED = 'erased';
+
 export const isOnDisk = (): boolean => location.protocol === 'file:';
 
 /** Every page that shows or stores a learner's work calls this once. */
 export function shareWork(): void {
-  attempt(shareWithOtherTabs); // a browser that blocks storage may block channels too
+  shareWithOtherTabs();
   if (isOnDisk()) shareBetweenFiles();
 }
 
-function shareWithOtherTabs(): void {
+/** A browser that blocks storage may block channels too. */
+const openChannel = (): BroadcastChannel | undefined => attempt(() => new BroadcastChannel(WORK_EVENT));
+
+export const shareErasure = (): void => openChannel()?.postMessage(ERASED);
+
+export function shareWithOtherTabs(): void {
+  const channel = openChannel();
+  if (!channel) return;
   const from = (holder.microsimTab ??= Math.random());
-  const channel = new BroadcastChannel(WORK_EVENT);
   const post = (message: Omit<TabMessage, 'from'>) => predatesErasure() || channel.postMessage({ ...message, from });
   /** The keys that other tabs may hold as unsaved. Every other change reaches them through storage. */
   const shared = new Set(Object.keys(unsavedWork()));
@@ -47,7 +55,12 @@ function shareWithOtherTabs(): void {
     if (key! in unsavedWork()) shared.add(key!);
     if (shared.has(key!)) post({ work: { [key!]: unsavedWork()[key!] ?? null } });
   });
-  channel.onmessage = ({ data }: MessageEvent<TabMessage>) => {
+  channel.onmessage = ({ data }: MessageEvent<TabMessage | typeof ERASED>) => {
+    if (data === ERASED) {
+      noteErasure();
+      dispatchEvent(new Event(WORK_EVENT));
+      return;
+    }
     if (data.work === undefined) {
       if (data.from !== from && hasUnsavedWork()) post({ to: data.from, work: unsavedWork() });
       return;

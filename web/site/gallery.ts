@@ -4,11 +4,13 @@ import { withoutBonus } from '../common/bonus';
 import { element, requireElement, setHidden } from '../common/element';
 import { clearPlayed, playedSims, recentWork, watchProgress } from '../common/played';
 import { restartOnErasure } from '../common/restart';
+import { shareWithOtherTabs } from '../common/share-work';
 import { type Outline, progressOf, readOutlines } from './progress-of';
 import { say } from './say';
 import { startSearch } from './search';
 
 restartOnErasure();
+shareWithOtherTabs(); // so that Clear progress also reaches what storage has refused
 
 const frame = requireElement<HTMLIFrameElement>('.hero iframe');
 const continueLink = requireElement<HTMLAnchorElement>('#continue');

@@ -2,7 +2,7 @@
 // because browsers give a frame on another site separate storage, which the results page can't see.
 
 import { fragmentFor, readAssignments } from '../../common/assignments';
-import { element, newTabLink } from '../../common/element';
+import { contentChanged, element, newTabLink } from '../../common/element';
 import { LIVE } from '../../common/live';
 import { localizedPage } from '../../common/language';
 import { watchProgress } from '../../common/played';
@@ -19,6 +19,7 @@ import {
   footnote,
   goalLine,
   isInForeignFrame,
+  type Result,
   resultOf,
   say,
   solutionLink,
@@ -72,12 +73,7 @@ function assignmentLinks(sim: string): HTMLElement[] {
     });
 }
 
-async function ownParts(content: HelpContent): Promise<(HTMLElement | string)[]> {
-  const { copyAsText, writeHandIn } = await import('./hand-in');
-  await content.sim.ready.catch(() => {}); // it also rejects in a browser that can only run the text view
-  const outline = outlineOf(content);
-  const read = () => resultOf(outline, location.href.split(/[?#]/)[0]!, progressOf(outline, scoredTasks(content)));
-  const result = read();
+function progressParts(outline: Outline, result: Result): (HTMLElement | string)[] {
   const puzzles = outline.puzzles.map(({ id, title }) => {
     const solution = result.solved.find((each) => each.id === id);
     return element(
@@ -86,6 +82,26 @@ async function ownParts(content: HelpContent): Promise<(HTMLElement | string)[]>
       solution ? solutionLink(solution) : say('results_unsolved', { title }),
     );
   });
+  return [
+    element('p', {}, element('b', {}, summary(result))),
+    goalLine(result.goals),
+    element('ul', {}, ...puzzles),
+    element('p', { className: 'quiet' }, footnote(result.solved)),
+  ];
+}
+
+async function ownParts(content: HelpContent): Promise<(HTMLElement | string)[]> {
+  const { copyAsText, writeHandIn } = await import('./hand-in');
+  await content.sim.ready.catch(() => {}); // it also rejects in a browser that can only run the text view
+  const outline = outlineOf(content);
+  const read = () => resultOf(outline, location.href.split(/[?#]/)[0]!, progressOf(outline, scoredTasks(content)));
+  const progress = element('div', { className: 'achieved' });
+  const showProgress = () => {
+    const result = read();
+    if (contentChanged(progress, JSON.stringify(result))) progress.replaceChildren(...progressParts(outline, result));
+  };
+  showProgress();
+  watchProgress(showProgress);
 
   const name = element('input', { autocomplete: 'name' });
   const written = element('textarea', { rows: 3, placeholder: say('results_written_hint') });
@@ -99,16 +115,12 @@ async function ownParts(content: HelpContent): Promise<(HTMLElement | string)[]>
   const boxLabel = say(lessonAnswers.textContent ? 'results_other' : 'results_written');
 
   const [text, status] = [element('pre', { hidden: true }), element('span', { ...LIVE })];
-  const onclick = () =>
-    copyAsText((name, date, ...stamp) => writeHandIn([read()], name, date, [], ...stamp), text, status);
+  const onclick = () => copyAsText((signature) => writeHandIn([read()], [], signature), text, status);
   const mayBeErased = isInForeignFrame() && !hasUnsavedWork();
   return [
     warning,
     ...assignmentLinks(outline.id),
-    element('p', {}, element('b', {}, summary(result))),
-    goalLine(result.goals),
-    element('ul', {}, ...puzzles),
-    element('p', { className: 'quiet' }, footnote(result.solved)),
+    progress,
     lessonAnswers,
     element('label', {}, say('results_name'), name),
     element('label', {}, boxLabel, written),

@@ -8,6 +8,9 @@ import { WORK_EVENT } from '../../common/storage';
 import { type Contents, type Homework, type Submission, type TaskResult, writeCode } from './code';
 import { footnote, type Result, say, summary, taskLabel, taskReplayUrl, today, total } from './report';
 
+/** Who hands in, and when. */
+type Signature = Required<Pick<Contents, 'name' | 'date' | 'time' | 'sender'>>;
+
 /** Mail filters rewrite links, and rendered Markdown drops the numbers of what it takes for a list. */
 const LINK_OR_NUMBER = /(?<= )\S+#play=1&\S+|^\d+\. /m;
 
@@ -30,14 +33,7 @@ function withCode(blocks: string[], contents: Omit<Contents, 'passages'>): strin
 }
 
 /** Work that belongs to no assignment. web/site/check reads this text if the code is lost, as it does for earlier releases. */
-export function writeHandIn(
-  results: Result[],
-  name: string,
-  date: string,
-  pages: Homework[] = [],
-  time = 0,
-  sender = '',
-): string {
+export function writeHandIn(results: Result[], pages: Homework[], signature: Signature): string {
   const homework = pages.flatMap(({ title, answers }) => [say('results_page', { title }), ...answerBlocks(answers)]);
   const work = results.flatMap((result) => [
     [
@@ -54,25 +50,11 @@ export function writeHandIn(
     answers: result.answers.map(({ question, answer }) => ({ question, answer })),
   }));
   const solutions = results.flatMap(({ solved }) => solved);
-  return withCode([total(results), ...homework, ...work, footnote(solutions)], {
-    name,
-    date,
-    time,
-    sender,
-    pages,
-    sims,
-  });
+  return withCode([total(results), ...homework, ...work, footnote(solutions)], { ...signature, pages, sims });
 }
 
 /** `simsUrl` is the folder of the sims that play the replays. */
-export function writeSubmission(
-  assignment: Submission,
-  simsUrl: string,
-  name: string,
-  date: string,
-  time = 0,
-  sender = '',
-): string {
+export function writeSubmission(assignment: Submission, simsUrl: string, signature: Signature): string {
   const blockOf = (task: TaskResult): string => {
     if (task.kind === 'question')
       return task.answer ? quoted(task.title, task.answer) : `${task.title}\n(${say('results_unanswered')})`;
@@ -83,19 +65,12 @@ export function writeSubmission(
   const solved = tasks.flatMap((task) => (task.kind === 'puzzle' && task.isSolved ? task : []));
   const steps = tasks.reduce((sum, task) => sum + (task.kind === 'steps' ? task.finished : 0), 0);
   const opening = [say('results_total', { steps, puzzles: solved.length }), say('results_assignment', { title })];
-  return withCode([...opening, ...tasks.map(blockOf), footnote(solved)], {
-    name,
-    date,
-    time,
-    sender,
-    assignment,
-    sims: [],
-  });
+  return withCode([...opening, ...tasks.map(blockOf), footnote(solved)], { ...signature, assignment, sims: [] });
 }
 
 /** Copies what `write` returns and reports to `status`. If the browser refuses, `text` shows it, selected. */
 export async function copyAsText(
-  write: (name: string, date: string, time: number, sender: string) => string,
+  write: (signature: Signature) => string,
   text: HTMLElement,
   status: HTMLElement,
 ): Promise<void> {
@@ -109,7 +84,7 @@ export async function copyAsText(
   for (const change of ['input', 'storage', WORK_EVENT]) addEventListener(change, withdraw, { once: true });
   const name = readName().trim();
   try {
-    text.textContent = write(name, today(), Date.now(), sender);
+    text.textContent = write({ name, date: today(), time: Date.now(), sender });
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     status.textContent = error.message;

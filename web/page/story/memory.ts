@@ -33,6 +33,9 @@ const tasksOf = (story?: StoryState): Task[] => (story ? [...story.steps, ...sto
 /** The view and the task in a string from Engine.progress(). */
 const placeIn = (progress: string) => progress.split('_')[1]?.replace(/\.o$/, '');
 
+/** Whether such a string has a finished step or goal, or a solved puzzle. */
+const hasAchievement = (progress: string): boolean => /\.[a-z]*[ds]/.test(progress);
+
 export class StoryMemory {
   private previous: StoryState | undefined;
   private goals: Goals | undefined;
@@ -71,8 +74,7 @@ export class StoryMemory {
     // The engine can't forget an achievement, so a page that shows a cleared one starts over.
     if (!isScored)
       watchProgress(() => {
-        if (clearedStamp() !== stamp && tasksOf(this.previous).some(({ done, solved }) => done || solved))
-          location.reload();
+        if (clearedStamp() !== stamp && hasAchievement(engine.progress())) location.reload();
       });
   }
 
