@@ -33,6 +33,18 @@ test('a default reaches every sim that has it, outlasts later runs, and gives wa
   assert.deepEqual([settingsIn(site, SPLIT), settingsIn(site, GOSSIP)], ['balance=1000', undefined]);
 });
 
+test("a lesson's story follows the book's defaults, and its activities keep the ones that they were written for", () => {
+  const site = newSite();
+  site.copy(`--sims=${SPLIT},${GOSSIP}`, '--lessons', '--answer-keys=keys', '--set=balance=1000,timeout=3');
+  const ours = `defaults=${encodeURIComponent(`balance=600&name=${SPLIT}`)}`;
+  const urlsIn = (path) => site.read(path).match(/(?<=["(])(main|offline)\.html[^")]*/g);
+  const urls = urlsIn(`${SPLIT}/students.html`);
+  assert.deepEqual([urls[0], urls.at(-1)], ['main.html?story=1', `main.html?story=0&amp;${ours}`]);
+  for (const url of urlsIn(`../../keys/sims/${SPLIT}/answers.html`))
+    assert.ok(/\b(do|at)=/.test(url) || url.endsWith(ours), url);
+  assert.doesNotMatch(site.read(`${GOSSIP}/students.html`), /defaults=/);
+});
+
 test('--set reads settings as people and shells write them', () => {
   const read = (...args) => parseArguments(['docs', ...args], { sims: ['paxos'], languages: [] }).set;
   for (const args of [

@@ -10,6 +10,7 @@ import { untilReady } from './sim';
 import { ROOT, test } from './site';
 
 const PAGES = ['main', 'offline'].map((name) => `/sims/split-brain-scenario/${name}.html`);
+const [KEY, RESULTS] = ['/sims/split-brain-scenario/answers.html', '/sims/shared/results.html'];
 const [MAIN, OFFLINE] = PAGES as [string, string];
 
 // In one worker, so that the sims are copied once.
@@ -21,10 +22,11 @@ test.beforeAll(() => {
   const options = [
     '--sims=split-brain-scenario',
     '--offline',
+    '--answers',
     '--set=accent=1565c0,balance=1000,withdrawal=700,goals=0',
   ];
   execFileSync('node', [join(ROOT, 'web/package/npm/command.mjs'), 'copy', folder, ...options]);
-  files = Object.fromEntries(PAGES.map((path) => [path, readFileSync(join(folder, path))]));
+  files = Object.fromEntries([...PAGES, KEY, RESULTS].map((path) => [path, readFileSync(join(folder, path))]));
   rmSync(folder, { recursive: true });
 });
 test.beforeEach(({ site }) => void Object.assign(site.files, files));
@@ -65,4 +67,22 @@ test("the book's settings lie under the URL's, and leave a stored link's run alo
   // A link from Share, and one as the lessons write them.
   for (const link of ['link-version=0.13.0&seed=1&do=partition@0&at=2', 'do=partition@0&at=2'])
     expect(await accountAt(page, `${url}#${link}`)).toEqual([600, 100]);
+});
+
+test("the results page has the book's accent, and the answer key's sim has the key's amounts", async ({
+  page,
+  site,
+}) => {
+  await page.goto(site.address + RESULTS);
+  await expect(page.locator('#copy')).toHaveCSS('background-color', 'rgb(21, 101, 192)');
+  await page.goto(site.address + KEY);
+  const frame = await page.locator('iframe').evaluate((each: HTMLIFrameElement) => each.src);
+  const puzzle = await page
+    .locator('a[href*="?task="]')
+    .first()
+    .evaluate((each: HTMLAnchorElement) => each.href);
+  for (const url of [frame, puzzle]) {
+    expect(await accountAt(page, url)).toEqual([600, 100]);
+    await expect(page.locator('.notice')).toBeHidden();
+  }
 });

@@ -4,7 +4,11 @@
 import { loadBookmark } from '../common/bookmark';
 import { copyFrom } from '../common/copy';
 import { element } from '../common/element';
+import { applyAccentToText } from '../page/boot/accent';
+import { bookSettings } from '../page/boot/book';
 import { say } from './say';
+
+applyAccentToText(bookSettings().get('accent'));
 
 const main = document.querySelector('main')!;
 

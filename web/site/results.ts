@@ -6,6 +6,8 @@ import { contentChanged, element, requireElement, setHidden } from '../common/el
 import { watchProgress } from '../common/played';
 import { restartOnErasure } from '../common/restart';
 import { shareWork } from '../common/share-work';
+import { applyAccentToText } from '../page/boot/accent';
+import { bookSettings } from '../page/boot/book';
 import { createEraser } from '../page/results/eraser';
 import { keepName } from '../page/results/fields';
 import { copyAsText, writeHandIn, writeSubmission } from '../page/results/hand-in';
@@ -18,6 +20,7 @@ import { showAllWork, showSubmission } from './results-view';
 // The page shares its sentences with the sims' own results, which look them up here (web/common/words.ts).
 window.microsimWords = { all: JSON.parse(requireElement('#words').textContent!), tables: {}, problems: [] };
 
+applyAccentToText(bookSettings().get('accent'));
 restartOnErasure();
 carryUnsavedWorkBack();
 shareWork();
@@ -53,14 +56,14 @@ function show(): void {
   if (chosen) {
     const submission = submissionOf(chosen, outlines);
     showSubmission(submission, chosen.path);
-    write = (...signature) => writeSubmission(submission, simsUrl, ...signature);
+    write = (signature) => writeSubmission(submission, simsUrl, signature);
     return;
   }
   const results = outlines.map((outline) => resultOf(outline, `${simsUrl}${outline.id}/main.html`));
   const pages = homeworkOf(assignments, outlines);
   showAllWork(results, pages);
   const started = results.filter(({ isStarted }) => isStarted);
-  write = (name, date, ...stamp) => writeHandIn(started, name, date, pages, ...stamp);
+  write = (signature) => writeHandIn(started, pages, signature);
 }
 
 chooseFromUrl();

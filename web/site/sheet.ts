@@ -2,8 +2,11 @@
 
 import { carryUnsavedWorkBack } from '../common/carry-work';
 import { element } from '../common/element';
+import { applyAccentToText } from '../page/boot/accent';
+import { bookSettings } from '../page/boot/book';
 import { say } from './say';
 
+applyAccentToText(bookSettings().get('accent'));
 carryUnsavedWorkBack();
 
 const link = document.querySelector<HTMLAnchorElement>('.where a')!;

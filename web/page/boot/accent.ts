@@ -1,4 +1,4 @@
-// The author's color for the buttons and sliders (controls/kit/controls.css).
+// The author's color for a sim's buttons and sliders (controls/kit/controls.css), and for the pages around the sims.
 
 type Rgb = number[];
 
@@ -6,6 +6,8 @@ const BLACK: Rgb = [0, 0, 0];
 const WHITE: Rgb = [255, 255, 255];
 /** The luminance limits that give an outline 3:1 contrast: `lightest` in the light theme, `darkest` in the dark one. */
 const OUTLINE = { lightest: 0.24, darkest: 0.2 };
+/** The same for text, which needs 4.5:1. */
+const TEXT = { lightest: 0.15, darkest: 0.32 };
 /** Above this luminance, black text has more contrast than white. Either way, it has at least 4.5:1. */
 const NEEDS_BLACK_TEXT = 0.179;
 
@@ -33,12 +35,24 @@ function mixedUntil(color: Rgb, other: Rgb, isEnough: (luminance: number) => boo
   return isEnough(luminance(color)) ? color : mixedUntil(mixed(), other, isEnough);
 }
 
+const css = (color: Rgb): string => `rgb(${color.map(Math.round).join(' ')})`;
+
+/** The accent as a CSS color that is within these limits in either theme. */
+function legible(accent: Rgb, { lightest, darkest }: typeof OUTLINE): string {
+  const onLight = mixedUntil(accent, BLACK, (value) => value <= lightest);
+  const onDark = mixedUntil(accent, WHITE, (value) => value >= darkest);
+  return `light-dark(${css(onLight)}, ${css(onDark)})`;
+}
+
 export function applyAccent(accent: Rgb): void {
-  const css = (color: Rgb) => `rgb(${color.map(Math.round).join(' ')})`;
-  const onLight = mixedUntil(accent, BLACK, (value) => value <= OUTLINE.lightest);
-  const onDark = mixedUntil(accent, WHITE, (value) => value >= OUTLINE.darkest);
   const { style } = document.documentElement;
   style.setProperty('--control-fill', css(accent));
   style.setProperty('--control-ink', css(luminance(accent) > NEEDS_BLACK_TEXT ? BLACK : WHITE));
-  style.setProperty('--control-edge', `light-dark(${css(onLight)}, ${css(onDark)})`);
+  style.setProperty('--control-edge', legible(accent, OUTLINE));
+}
+
+/** Colors the links and buttons of a lesson or of the results page, given the book's `accent`. */
+export function applyAccentToText(text: string | null): void {
+  const accent = parseAccent(text ?? '');
+  if (accent) document.documentElement.style.setProperty('--accent', legible(accent, TEXT));
 }

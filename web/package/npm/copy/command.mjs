@@ -265,7 +265,7 @@ async function prepare(source, request, adapt) {
   const ids = sims.map(({ id }) => id);
   const wording = applyWording(files, sections, { source, ids, earlier: earlierTargets(target, earlier, sections) });
   const settings = await checkDefaults(request.defaults, sims, files, source);
-  addDefaults(files, settings.bySim);
+  addDefaults(files, request.defaults, settings);
   const leftovers = addLeftovers(files, target, earlier);
   const plan = planCopy(target, files, request);
   return { target, sims, files, wording, settings, leftovers, plan, backup: backupFolderFor(folder) };

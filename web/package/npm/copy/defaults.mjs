@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startModule } from '../../../common/start-module.mjs';
 import { isColor } from './colors.mjs';
+import { withOwnSettings } from './lesson-links.mjs';
 
 /**
  * @typedef {Record<string, string>} Defaults  values by "NAME" for every sim that has it, or by "SIM/NAME" for one
@@ -13,6 +14,8 @@ import { isColor } from './colors.mjs';
  *
  * @typedef {object} Checked
  * @property {Map<string, URLSearchParams>} bySim  the values that each sim accepts
+ * @property {Map<string, string>} ownExamples  for each sim with a changed control, our values of the amounts and names
+ *   that the author has replaced, as a query
  * @property {string[]} effects  a line for each of those, as the sim shows it
  * @property {string[]} problems
  */
@@ -77,32 +80,37 @@ function open(engine, values) {
   return JSON.parse(engine.finishOpening());
 }
 
+/** @type {(engine: import('../../../module/engine').Engine) => import('../../../microsim').Control[]} */
+const controlsOf = (engine) => JSON.parse(engine.controls());
+
 /**
  * Asks the sim's module about the values for its controls.
  * @param {import('../../../module/engine').Engine} engine
  * @param {Default[]} values
- * @returns {{ names: string[], results: (Default & { problem?: string, shown: string })[] }} what can be set, and a
- *   result for each value that the sim has a control for
+ * @returns {{ names: string[], ownExample: string, results: (Default & { problem?: string, shown: string })[] }} what can
+ *   be set, our side of the author's amounts and names, and a result for each value that the sim has a control for
  */
 function tryValues(engine, values) {
   const names = open(engine, []).settings.filter((name) => name !== 'program');
   const own = values.filter(({ name }) => names.includes(name));
-  const { warnings } = open(engine, own);
-  /** @type {import('../../../microsim').Control[]} */
-  const controls = JSON.parse(engine.controls());
+  const ours = controlsOf(engine);
+  const { warnings, example } = open(engine, own);
+  const controls = controlsOf(engine);
+  const replaced = ours.filter(({ id }) => new URLSearchParams(example).has(id));
+  const ownExample = replaced.map(({ id, value }) => `${id}=${encodeURIComponent(`${value}`)}&`).join('');
   const results = own.map((each) => {
     const warning = warnings.find(({ parameter }) => parameter === each.name);
     const { label = each.name, valueText = each.value } = controls.find(({ id }) => id === each.name) ?? {};
     const problem = warning?.kind === 'bad_comma' ? 'write the number without a comma' : warning?.reason;
     return { ...each, problem, shown: `${label}: ${valueText}` };
   });
-  return { names, results };
+  return { names, ownExample, results };
 }
 
 /** @type {(defaults: Defaults, sims: Sim[], files: import('./plan.mjs').Files, source: string) => Promise<Checked>} */
 export async function checkDefaults(defaults, sims, files, source) {
   /** @type {Checked} */
-  const checked = { bySim: new Map(), effects: [], problems: [] };
+  const checked = { bySim: new Map(), ownExamples: new Map(), effects: [], problems: [] };
   /** What each sim that was asked can set. @type {Map<string, string[]>} */
   const namesBySim = new Map();
   /** @type {{ title: string, key: string, value: string, problem: string }[]} */
@@ -111,13 +119,14 @@ export async function checkDefaults(defaults, sims, files, source) {
     const all = defaultsOf(defaults, id);
     const accepted = all.filter(({ name }) => PAGE_PARAMETERS.has(name));
     if (accepted.length < all.length) {
-      const { names, results } = tryValues(await startSim(files, source, id), all);
+      const { names, ownExample, results } = tryValues(await startSim(files, source, id), all);
       namesBySim.set(id, names);
       for (const result of results) {
         if (result.problem) {
           rejected.push({ ...result, problem: result.problem, title });
         } else {
           accepted.push(result);
+          checked.ownExamples.set(id, ownExample);
           checked.effects.push(`${title} - ${result.shown}`);
         }
       }
@@ -144,21 +153,37 @@ function unknownSetting(key, namesBySim) {
   return `There is no setting "${key}". You can set ${[...PAGE_PARAMETERS.keys()].join(', ')} and these:${lines.join('')}`;
 }
 
-/** @type {(files: import('./plan.mjs').Files, bySim: Checked['bySim']) => void} */
-export function addDefaults(files, bySim) {
+/** @type {(files: import('./plan.mjs').Files, defaults: Defaults, checked: Checked) => void} */
+export function addDefaults(files, defaults, { bySim, ownExamples }) {
   for (const [path, content] of files) {
-    const [id, name] = path.split('/');
+    const [id, name = ''] = path.split('/');
+    if (id === 'shared' && isPage(name, 'results')) files.set(path, withAccent(`${content}`, defaults.accent));
     const values = bySim.get(id);
     if (!values || !`${values}`) continue;
     if (name === 'main.html' || name === 'offline.html') {
-      // It must precede the scripts, which can run before the rest of the page is parsed.
-      const element = `<meta name="microsim-settings" content="${`${values}`.replaceAll('&', '&amp;')}">\n    `;
-      files.set(path, `${content}`.replace(/(?=<title>)/, element));
-    } else if (/^parameters\b.*\.html$/.test(name)) {
+      files.set(path, withSettings(`${content}`, values));
+    } else if (isPage(name, 'parameters')) {
       files.set(path, withDefaultColumn(`${content}`, values));
+    } else if (name === 'index.md' || isPage(name, 'index', 'students', 'sheet', 'answers')) {
+      const example = ownExamples.get(id);
+      const lesson = example === undefined ? `${content}` : withOwnSettings(`${content}`, path, example);
+      files.set(path, name === 'index.md' ? lesson : withAccent(lesson, values.get('accent')));
     }
   }
 }
+
+/** Whether the file is one of these pages, in any language. @type {(name: string, ...pages: string[]) => boolean} */
+const isPage = (name, ...pages) => name.endsWith('.html') && pages.includes(name.split('.')[0]);
+
+/** @type {(page: string, values: URLSearchParams) => string} */
+function withSettings(page, values) {
+  // It must precede the scripts, which can run before the rest of the page is parsed.
+  const element = `<meta name="microsim-settings" content="${`${values}`.replaceAll('&', '&amp;')}">\n    `;
+  return page.replace(/(?=<title>)/, element);
+}
+
+/** @type {(page: string, accent?: string | null) => string} */
+const withAccent = (page, accent) => (accent ? withSettings(page, new URLSearchParams({ accent })) : page);
 
 /** Corrects the last cell of each setting's row in parameters.html. @type {(page: string, values: URLSearchParams) => string} */
 const withDefaultColumn = (page, values) =>
