@@ -59,7 +59,7 @@ for (const [name, viewport] of Object.entries(SIZES)) {
       expect(Math.min(width, height)).toBeGreaterThanOrEqual(330);
     });
 
-    test('hints pile up, and the solution has a button of its own', async ({ page }) => {
+    test('hints pile up, and the solution has a button of its own and earns no check mark', async ({ page }) => {
       await openStory(page, '?task=resize');
       await expect(page.locator('.solution')).toBeHidden();
       for (let press = 0; press < 2; ++press) await askForHint(page);
@@ -70,6 +70,11 @@ for (const [name, viewport] of Object.entries(SIZES)) {
       await expect(storyAction(page)).toHaveText(stage.task_show_solution);
       await page.evaluate(() => microsim.set('w', 4));
       await expect(hints(page)).toHaveCount(2);
+
+      await storyAction(page).click();
+      await advance(page, 60);
+      await expect(page.locator('.verdict')).toHaveText(texts.story_watched);
+      expect(await goal(page).evaluate((each) => getComputedStyle(each, '::before').content)).not.toContain('✓');
     });
 
     test('a lost puzzle gives its reason and Try Again once a hint is opened', async ({ page }) => {

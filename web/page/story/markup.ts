@@ -53,7 +53,7 @@ export function sentenceMarkup<Result>(
 ): (Result | string)[] {
   const span = (name: string | false, text: string) => h('span', { class: name }, ...richText(h, text));
   const judged = (text: string, isGood: boolean) => h('b', { class: `verdict ${isGood ? 'good' : 'bad'}` }, text);
-  const isResult = state === 'won' || state === 'solved';
+  const isResult = state === 'won' || state === 'solved' || state === 'watched';
   const parts: Result[] = [];
   if (budget && !isResult) {
     const pips = Array.from({ length: budget.most > MAX_PIPS ? 0 : budget.most }, (_, i) =>

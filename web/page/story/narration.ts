@@ -78,7 +78,7 @@ export interface Narration {
   /** Selects the styles. */
   kind: 'story' | 'status' | 'guide' | 'scenario';
   /** How a story's task stands, which selects the mark beside `question`. */
-  state?: 'open' | 'predict' | 'won' | 'solved' | 'lost';
+  state?: 'open' | 'predict' | 'won' | 'solved' | 'watched' | 'lost';
   isPuzzle?: boolean;
   stops?: Stop[];
   eyebrow: string;
@@ -114,7 +114,8 @@ export interface Narration {
   isAnnounced: boolean;
 }
 
-export const isResult = (narration?: Narration): boolean => narration?.state === 'won' || narration?.state === 'solved';
+export const isResult = (narration?: Narration): boolean =>
+  ['won', 'solved', 'watched'].includes(narration?.state ?? '');
 
 /** A story numbers its steps in the eyebrow, and a guide in the title. */
 export const isSameStep = (one: Narration, other: Narration): boolean =>

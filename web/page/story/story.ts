@@ -141,7 +141,7 @@ export class StoryNarrator {
   private narrateTask(page: Page, story: StoryState): Omit<Narration, 'kind' | 'isAnnounced'> {
     const { screen, current, steps, puzzles, budget, budgetUsed = 0, budgetMost = 0 } = story;
     const hasLostPoint = screen === 'result' && this.pointOf(story) === 'lost';
-    const state = hasLostPoint ? 'won' : stateOf(story);
+    const state = isWatchedSolution(story) ? 'watched' : hasLostPoint ? 'won' : stateOf(story);
     const stars = { solved: puzzles.filter((puzzle) => this.hasStar(puzzle)).length, count: puzzles.length };
     const task = [...steps, ...puzzles][current];
     if (screen === 'challenge') this.lastOpenTask = current;
@@ -175,6 +175,7 @@ export class StoryNarrator {
   ): Narration['verdict'] {
     if (hasLostPoint) return noCredit(say('story_no_point_reason'));
     if (isBorrowed) return noCredit(say('story_from_link'));
+    if (isWatchedSolution(story)) return { text: say('story_watched'), correct: false };
     // A figure has no title to say so.
     if (wasSolved && this.isFigure && !story.hasMoves) return { text: say('story_solved'), correct: true };
     return verdictOf(story, this.scoresPredictions);
@@ -307,6 +308,12 @@ function shortNextLabel({ screen, current, steps, puzzles }: StoryState): string
   const next = current + 1;
   if (screen !== 'result' || next === steps.length || next >= steps.length + puzzles.length) return undefined;
   return say(next < steps.length ? 'story_next_step' : 'story_next_puzzle');
+}
+
+/** Whether the result is that of our solution to a puzzle, which the learner has yet to solve. */
+function isWatchedSolution(story: StoryState): boolean {
+  const puzzle = currentPuzzle(story);
+  return story.screen === 'result' && !!puzzle?.shown && !puzzle.solved;
 }
 
 function stateOf({ screen, answers, isSolved, tone }: StoryState): NonNullable<Narration['state']> {
