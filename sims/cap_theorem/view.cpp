@@ -104,10 +104,10 @@ struct BankScene {
     return site == 0 ? route : route.reversed();
   }
 
-  void draw_replica(NodeId node) const {
+  void draw_wire_to(NodeId node) const {
     const CapTheorem::Replica replica = bank.replica(node);
     const SiteRequest* request = bank.shown_at(site_of(node));
-    const bool is_up = bank.is_up(node), shows_overlap = board.shows(Part::overlap);
+    const bool is_up = bank.is_up(node);
     if (replica.was_read && latest->client == site_of(node)) {
       draw_wire(board, route_to(node).reversed(), Color::read);
     } else if (request && request->writes && request->value == replica.value && is_up) {
@@ -115,6 +115,12 @@ struct BankScene {
     } else {
       draw_idle_wire(board, route_to(node), !is_up);
     }
+  }
+
+  void draw_replica(NodeId node) const {
+    const CapTheorem::Replica replica = bank.replica(node);
+    const bool is_up = bank.is_up(node);
+    const bool shows_overlap = board.shows(Part::overlap);
     const bool is_in_both = shows_overlap && replica.is_in_both();
     const Color color = is_in_both                                 ? Color::good
                         : replica.was_read                         ? Color::read
@@ -209,6 +215,10 @@ struct BankScene {
               fill(t::reaches, {{"reached", reached}, {"needed", needed}}),
               reached < needed ? Color::bad : Color::idle, {.is_bold = false});
     draw_atm(site);
+    // The wires come first, because a chip above one replica lies on its neighbors' wires too.
+    for (NodeId node = 0; node < TwoSites::nodes; ++node) {
+      if (site_of(node) == site) draw_wire_to(node);
+    }
     for (NodeId node = 0; node < TwoSites::nodes; ++node) {
       if (site_of(node) == site) draw_replica(node);
     }

@@ -141,7 +141,7 @@ struct FeedScene {
       const Point at = row_of(client, first_write_row + key);
       if (key == client && board.offers(write) && !model.is_written(key)) {
         draw_chip(board, at - Point{0, 0.2f * em},
-                  {key == 0 ? texts::message_post : texts::message_reply, board.action_for(write),
+                  {key == 0 ? texts::post_chip : texts::reply_chip, board.action_for(write),
                    color_of(key)});
       } else if (const StoreCall* call = model.feed(client).known[key]) {
         Tile tile = tile_of(call->write, key);

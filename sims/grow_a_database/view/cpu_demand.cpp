@@ -131,12 +131,31 @@ struct CpuPanel {
     }
   }
 
+  // The room that a stepper's words need. It doesn't follow the count, so the buttons stay in place.
+  float widest_count(Text words) const {
+    return board.measure(fill(words, {{"count", 16}}), {.is_bold = false}).x;
+  }
+
+  // The three steppers share their row by the length of their words.
+  float stepper_width(Text words) const {
+    const float all = widest_count(texts::has_cores) + widest_count(texts::has_replicas) +
+                      widest_count(texts::has_shards);
+    return plan.stepper_width + widest_count(words) - all / 3;
+  }
+
   void draw_count(Remedy remedy, Text words, Box& row) const {
-    const Box box = cut_right(row, plan.stepper_width).inset_by(0.14f * em);
+    const Box box = cut_right(row, stepper_width(words)).inset_by(0.14f * em);
     cut_right(row, plan.stepper_gap);
-    board.box(box, 2 * em, {board.theme().board});
-    board.text(box.center(), fill(words, {{"count", amount_of(setup, remedy)}}),
-               {.width = box.width - 2 * chip_size(board, texts::plus).x, .is_bold = false});
+    {
+      const Pen::Scope piece = board.piece(box, Color::idle);
+      const auto count = amount_of(setup, remedy);
+      const Type type{.is_bold = false};
+      const float room = box.width - 2 * chip_size(board, texts::plus).x;
+      board.box(box, 2 * em, {board.theme().board});
+      board.text(box.center(),
+                 board.fitting({fill(words, {{"count", count}}), phrase({count})}, room, type),
+                 type);
+    }
     for (const bool undo : {true, false}) {
       draw_remedy_chip(
           inside(box, undo ? Side::left : Side::right, 0),
