@@ -39,7 +39,7 @@ test("a lesson's story follows the book's defaults, and its activities keep the 
   const ours = `defaults=${encodeURIComponent(`balance=600&name=${SPLIT}`)}`;
   const urlsIn = (path) => site.read(path).match(/(?<=["(])(main|offline)\.html[^")]*/g);
   const urls = urlsIn(`${SPLIT}/students.html`);
-  assert.deepEqual([urls[0], urls.at(-1)], ['main.html?story=1', `main.html?story=0&amp;${ours}`]);
+  assert.deepEqual([urls[0], urls.at(-1)], ['main.html?story=1', `main.html?story=0&amp;question=rules&amp;${ours}`]);
   for (const url of urlsIn(`../../keys/sims/${SPLIT}/answers.html`))
     assert.ok(/\b(do|at)=/.test(url) || url.endsWith(ours), url);
   assert.doesNotMatch(site.read(`${GOSSIP}/students.html`), /defaults=/);
