@@ -11,6 +11,9 @@
 // A run consists of a seed, the initial settings, and all commands with their times. Simulated time only advances while
 // something is happening. Issuing a command after rewinding forks the run. A click in the scene takes effect within a
 // few frames, and while the sim is visible, always before a command that follows it.
+//
+// Every call is synchronous. The page may still be replaying a long run for its reader, after a changed setting, Undo or
+// a seek. Until that ends you read the earlier state, and a command that changes the run cancels the replay.
 
 /** The value of a slider, a toggle or a choice (the id of an option). */
 export type Value = number | boolean | string;
