@@ -4,7 +4,7 @@
 //   uneven ─ drags ─► even ─ a removal ─► ruined ─ Split ─► split ─ swaps, the worst loss ─► tested
 //   └── balance it ─────┘└── lose a node ───┘└────────────── cure it ────────────────────────────┘
 //
-// After a failed test, another split leads back to the swaps.
+// After a failed test, another split leads back to the swaps. It starts them over if none is left.
 
 #include "consistent_hash_ring/model/model.hpp"
 
@@ -14,7 +14,6 @@ constexpr NodeId balanced_nodes = 4;
 /// The most of the sample that a node may have: with a quarter of the ring, and with half an arc more.
 constexpr int balanced_load = 2600;
 constexpr int survivable_load = 4000;
-constexpr int max_swaps = 2;
 
 enum class Balancing { uneven, even, ruined, split, tested };
 

@@ -30,6 +30,7 @@ Status judge_split(const SplitBrainScenario& model) {
   if (outcome.is_resolved()) return judge_resolution(outcome);
   if (outcome.in_conflict()) return note(texts::goal_split_decide);
   if (can_write_early(outcome)) return note(texts::goal_split_wait, names);
+  if (outcome.is_over && outcome.journal.has_timed_out) return note(texts::goal_split_again);
   if (outcome.awaits_writes || !outcome.is_split) return {};
   if (outcome.has_diverged) return note(texts::goal_split_heal);
   return outcome.leaders.size() > 1 ? note(texts::goal_split_write, names) : Status{};

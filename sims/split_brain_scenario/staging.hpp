@@ -13,6 +13,7 @@ enum class Layout {
 enum class Part {
   client_a,
   client_b,
+  cut_chips,  ///< for a task in which another chip would be the only visible first move
   heal_chip,  ///< for a task that can't be finished without healing
   damage,     ///< what each diverged log is missing
   copies      ///< which nodes have Ann's write, in place of the logs

@@ -279,7 +279,8 @@ const tasks::Story& story() {
            {.texts = texts::tasks::lose(),
             .settings = "promotion=fencing&by-hand=true",
             .controls = "cut-*,write-a,start-timeout,heal",
-            .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::copies),
+            .shows =
+                show(Layout::bank, Part::client_a, Part::cut_chips, Part::heal_chip, Part::copies),
             .goal = goal<lose_goal>,
             .solution = "cut-1-2 +700 write-a ... +700 start-timeout ... +2000 heal ...",
             .budget = {"cut-*", 1},

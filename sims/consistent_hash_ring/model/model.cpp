@@ -141,8 +141,13 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
 }
 
 // The lost node returns, and each node gets a second token halfway along its own arc. So no key changes owners
-// until tokens are swapped. A ring that is already split starts again from its first tokens.
+// until tokens are swapped. A ring that is already split starts again from its first tokens, unless it is partway
+// through its swaps.
 void ConsistentHashRing::split_nodes() {
+  if (settings_.vnodes > 1 && outcome_.swaps > 0 && outcome_.swaps < max_swaps) {
+    change_nodes(Kind::joined, spare());
+    return;
+  }
   if (std::exchange(settings_.vnodes, 1) > 1) set_ring(ring_with(1));
   change_nodes(Kind::joined, spare());
   outcome_.peak_before_split = sample().most;

@@ -26,6 +26,8 @@ constexpr NodeId min_nodes = 3;
 constexpr NodeId default_max_nodes = 8;
 constexpr NodeId max_nodes = 64;
 constexpr int max_vnodes = 50;
+/// How many swaps of virtual nodes a split is good for.
+constexpr int max_swaps = 2;
 constexpr int min_keys = 4;
 /// Also the size of the Sample.
 constexpr int max_keys = 10000;

@@ -63,12 +63,14 @@ struct Histogram {
   }
 
   void draw_blocks(const Pile& pile, float x, const Hue& own) const {
+    // With replicas, a block's color has to tell an owned key from a copy, as on the ring.
+    const bool stays_orange = !is_figure && model.settings().replicas() == 1;
     for (std::size_t i = 0; i < pile.keys.size(); ++i) {
       const auto level = static_cast<double>(i);
       const auto& key = model.outcome().keys[pile.keys[i]];
       const bool is_copy = level >= pile.owned();
       const bool is_orange =
-          !is_copy && (is_figure ? model.outcome().is_moving(key) : key.migrates());
+          !is_copy && (stays_orange ? key.migrates() : model.outcome().is_moving(key));
       Hue hue = is_orange ? board.hue(Color::write) : own;
       if (is_copy) hue = replica_hue(board.theme(), pile.node);
       Box block = span(x, level, 1);

@@ -198,7 +198,9 @@ void draw_balancing(Board& board, const ConsistentHashRing& model, const Dial& d
                      fill(texts::heir_count,
                           {{"count", change.neighbors}, {"node", model.names().node(change.node)}}),
                      {.width = 1.15f * dial.radius, .is_bold = false});
-      if (!holds) offer(heirs, texts::swap_again, "split-nodes");
+      const bool has_swap_left = model.outcome().swaps < max_swaps;
+      if (!holds)
+        offer(heirs, has_swap_left ? texts::swap_again : texts::reset_swaps, "split-nodes");
       break;
     }
   }

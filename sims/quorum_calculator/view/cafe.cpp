@@ -217,7 +217,10 @@ void draw_aim(Board& board, const Outcome& outcome, const Turn& turn, const Box&
 void draw_checkout(Board& board, const Outcome& outcome, const CafePlan& plan,
                    const CheckoutPlan& checkout, float x, const Turn& turn) {
   const Sale* sale = turn.sale;
-  const Receipt look = receipt_for(sale, outcome);
+  Receipt look = receipt_for(sale, outcome);
+  // Here the older price is the aim, and a stamp's cross would contradict the aim's check mark.
+  const bool is_aimed_at = board.has_layout(Layout::two_customers) && sale && sale->went_back();
+  if (is_aimed_at) look.color = Color::read;
   const Box receipt = draw_paper(board, {.top = {x, checkout.receipts_top},
                                          .width = plan.receipt_width,
                                          .title = fill(sale ? texts::paid : texts::pays,
@@ -225,7 +228,11 @@ void draw_checkout(Board& board, const Outcome& outcome, const CafePlan& plan,
                                          .value = sale ? price_of(sale->version) : "?",
                                          .color = look.color,
                                          .footer = checkout.footer_ems * board.em()});
-  if (!look.stamp.empty()) draw_stamp(board, checkout.stamp(receipt), look.stamp);
+  if (is_aimed_at) {
+    draw_tag(board, checkout.stamp(receipt), look.stamp, look.color);
+  } else if (!look.stamp.empty()) {
+    draw_stamp(board, checkout.stamp(receipt), look.stamp);
+  }
   const bool is_next = turn.customer == outcome.journal.customers;
   if (is_next && !outcome.journal.picked.empty()) {
     draw_tag(board, below(receipt, -0.6f),
@@ -271,6 +278,7 @@ float draw_checkouts(Board& board, const Outcome& outcome, const CafePlan& plan,
 struct Caption {
   std::string words{};
   Color color = Color::bad;
+  bool is_legend = false;  // it follows one of the bars' circles
 };
 
 Caption caption_of_overlap(const Outcome& outcome) {
@@ -287,7 +295,8 @@ Caption caption_of_design(const Board& board, const Outcome& outcome) {
   if (outcome.has_read_failed())
     return {fill(texts::short_for_read, {{"up", outcome.up}, {"r", outcome.quorum.r}})};
   if (is_oversized(board, outcome)) return {texts::fewer_would_do};
-  return outcome.sale ? caption_of_overlap(outcome) : Caption{texts::spare_legend, Color::idle};
+  return outcome.sale ? caption_of_overlap(outcome)
+                      : Caption{texts::spare_legend, Color::idle, true};
 }
 
 Caption caption_of_rule(const Board& board, const Outcome& outcome) {
@@ -303,13 +312,18 @@ void draw_rule(Board& board, const Outcome& outcome, const CafePlan& plan,
                const CheckoutPlan& checkout) {
   Box area{0.4f * board.em(), plan.quorums_top, checkout.quorums_width,
            board.bounds().height - plan.quorums_top};
-  const Box footer = cut_bottom(area, plan.caption_ems * board.em());
+  Box footer = cut_bottom(area, plan.caption_ems * board.em());
   draw_quorums(board, outcome, area);
   const Caption caption = caption_of_rule(board, outcome);
-  draw_text(board, inside(footer, Side::below, 0.2f, Flush::start), caption.words, caption.color,
-            {.size = checkout.caption,
-             .color = board.theme().text_soft,
-             .is_bold = caption.color != Color::idle});
+  const float radius = 0.45f * board.em(checkout.caption);
+  const Box margin = cut_left(footer, caption.is_legend ? 3 * radius : 0);
+  const Box words = draw_text(board, inside(footer, Side::below, 0.2f, Flush::start), caption.words,
+                              caption.color,
+                              {.size = checkout.caption,
+                               .color = board.theme().text_soft,
+                               .is_bold = caption.color != Color::idle});
+  if (caption.is_legend)
+    board.disc({margin.x + radius, words.center().y}, radius, {0, board.theme().rail, 2});
 }
 
 // The rule in a corner, for a scene without bars.

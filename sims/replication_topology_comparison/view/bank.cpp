@@ -168,7 +168,7 @@ class Bank : Diagram {
     }
     for (const NodeId node : World::all) draw_held_copy(node);
     for (const NodeId node : World::all) draw_reason(node);
-    if (topology_ == Topology::leaderless) draw_quorum(has_synced);
+    if (topology_ == Topology::leaderless && shape_ != Shape::regions) draw_quorum(has_synced);
     const std::size_t clients = is_alone_ ? 1 : 2;
     for (std::size_t client = 0; client < clients; ++client) draw_customer(client);
     draw_verdict();
@@ -386,7 +386,7 @@ class Bank : Diagram {
     }
   }
 
-  // What a crashed node has on its disk, or what a new leader lacks.
+  // What a crashed node has on its disk, or what a new leader has or lacks.
   void draw_part_in_failover(NodeId node) const {
     const Box token = bounds_of(node);
     if (!clusters_.up(node) && ledger_.balance(node) > 0) {
@@ -394,18 +394,19 @@ class Bank : Diagram {
                Color::write);
     } else if (clusters_.up(node) && leads(node) && receipts_[0].is_gone) {
       draw_label(board_, above(token, 1.7f), texts::took_over_without, Color::bad);
+    } else if (leads(node) && has_first_deposit_survived()) {
+      draw_label(board_, above(token, 1.7f), texts::had_a_copy, Color::write);
     }
+  }
+
+  // The learner is trying to lose that one, so its survival gets a reason and no stamp of success.
+  bool has_first_deposit_survived() const {
+    return has_recovery_ && receipts_[0].write == 1 && receipts_[0].has_survived_failover;
   }
 
   // The write quorum, anti-entropy, and the nodes that each client read.
   void draw_quorum(bool has_synced) const {
     const NamedValues names = {{"w", model_.rules().w}, {"acks", receipts_[0].acks}};
-    if (shape_ == Shape::regions) {
-      const Point at = between(seats_[0], seats_[2], 0.5f);
-      draw_stepper(board_, at, "w", Color::peer, 3 * em_);
-      board_.text(at, fill(texts::badge_w, names), {Size::subhead});
-      return;
-    }
     const Anchor foot =
         is_alone_ ? inside(floor_, Side::below) : inside(floor_, Side::below, -0.5f, Flush::end);
     if (board_.allows({"sync", {}}) && !(is_alone_ && receipts_[0].is_in_hand)) {
@@ -530,7 +531,7 @@ class Bank : Diagram {
 
   void draw_verdict() const {
     const DepositVerdict verdict = verdict_of(clusters_, topology_);
-    if (verdict.kind == TopologyOutcome::none) return;
+    if (verdict.kind == TopologyOutcome::none || has_first_deposit_survived()) return;
     const bool is_good =
         verdict.kind == TopologyOutcome::merged || verdict.kind == TopologyOutcome::replicated;
     draw_stamp(board_, place_of(verdict), verdict.headline, is_good ? Color::good : Color::bad);

@@ -60,6 +60,13 @@ void draw_policies(Board& board, const DesignPlan& plan, const Control& choice) 
   }
 }
 
+// The longest wording sets the gap, so that the keys stay under the pointer.
+void draw_write_quorum(Board& board, Point at, std::size_t w) {
+  const float gap = board.measure(fill(texts::design_leaderless, {{"w", World::nodes}})).x;
+  draw_stepper(board, at, "w", Color::peer, gap + 0.4f * board.em());
+  board.text(at, fill(texts::design_leaderless, {{"w", w}}));
+}
+
 }  // namespace
 
 void draw_design(Board& board, const ReplicationTopologyComparison& model) {
@@ -76,7 +83,11 @@ void draw_design(Board& board, const ReplicationTopologyComparison& model) {
     draw_design_option(board, plan.topologies[index], *model.controls().find("topology"),
                        texts::topologies[index]);
   }
-  draw_note(board, plan.topology_note, texts::design_notes[static_cast<std::size_t>(chosen)]);
+  if (chosen == Topology::leaderless) {
+    draw_write_quorum(board, plan.topology_note, model.rules().w);
+  } else {
+    draw_note(board, plan.topology_note, texts::design_notes[static_cast<std::size_t>(chosen)]);
+  }
   draw_policies(board, plan, *model.controls().find("conflicts"));
 }
 

@@ -108,8 +108,8 @@ void Diagram::draw_write_wires() const {
   for (const std::size_t write : clusters_.recent_writes(topology_, style_.shows_whose)) {
     const std::size_t client = clusters_.deposits(topology_)[write - 1].client;
     for (const NodeId node : clusters_.receivers(topology_, write)) {
-      // A panel's arrows don't fade, so one to a deposed leader would look current.
-      if (!style_.is_large && database_.role(node) == Role::replica) continue;
+      // An arrow to a deposed leader would look as if the client still wrote there.
+      if (database_.role(node) == Role::replica) continue;
       bool is_past = false;
       for (const Message& message : model_.record().messages()) {
         if (message.from == client_lane && message.to == Clusters::lane(topology_, node))

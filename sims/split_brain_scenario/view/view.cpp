@@ -83,6 +83,7 @@ struct Picture {
     } else {
       draw_countdown();
     }
+    if (board.shows(Part::cut_chips)) draw_cut_chips();
     if (board.shows(Part::heal_chip)) draw_heal_chip();
     if (has_verdict) draw_verdict();
     if (has_receipt) draw_receipt();
@@ -184,15 +185,26 @@ struct Picture {
                  board.hue(Color::bad).text, 0.24f * em, 0.55f * em, 0.6f * em);
   }
 
-  void draw_heal_chip() const {
-    if (outcome.cuts.empty() || !board.allows({"heal", {}})) return;
-    const auto [a, b] = outcome.cuts.front();
-    const Text words = outcome.cuts.size() > 1 ? texts::heal_all : texts::heal_here;
+  void offer_on_link(NodePair link, const Chip& chip) const {
+    const auto [a, b] = link;
     Side side = a == 1 ? Side::right : Side::above;
     if (b == 1 || (a == 0 && shows_copies)) side = Side::below;
     const float below_copy = shows_copies && a == 1 ? 0.5f * em : 0;
-    offer(Box::around(link_route(a, b).at(0.5f) + Point{0, below_copy}, em, 1.7f * em),
-          {words, {{"heal", {}}, texts::heal}}, side);
+    offer(Box::around(link_route(a, b).at(0.5f) + Point{0, below_copy}, em, 1.7f * em), chip, side);
+  }
+
+  void draw_heal_chip() const {
+    if (outcome.cuts.empty() || !board.allows({"heal", {}})) return;
+    const Text words = outcome.cuts.size() > 1 ? texts::heal_all : texts::heal_here;
+    offer_on_link(outcome.cuts.front(), {words, {{"heal", {}}, texts::heal}});
+  }
+
+  // Every link gets one, so that none of them gives the answer away.
+  void draw_cut_chips() const {
+    if (!outcome.is_fresh) return;
+    for (const auto& [a, b] : links_among(outcome.settings.nodes()))
+      offer_on_link({a, b},
+                    {texts::cut_here, {{cut_id(a, b), {}}, about_link(texts::cut_link, {a, b})}});
   }
 
   void draw_link_between(NodeId a, NodeId b) const {

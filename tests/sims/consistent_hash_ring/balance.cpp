@@ -78,12 +78,24 @@ TEST_CASE("A failed test takes back only the swaps", "[consistent-hash-ring]") {
     figure.use("place-4=360,place-3=270,remove-node-1,split-nodes,swap-1-2,swap-3-4,remove-worst");
     figure.settle();
     CHECK_FALSE(figure.verdict().is_final());
-    CHECK(figure.shows(balance_words::swap_again));
+    CHECK(figure.shows(balance_words::reset_swaps));
     figure.tap("split-nodes");
     figure.use("swap-1-3,swap-2-4,remove-worst");
     figure.settle();
     CHECK(figure.has_won());
   }
+}
+
+TEST_CASE("A test after one swap keeps that swap", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  figure.start_goal(2);
+  figure.use("place-4=360,place-3=270,remove-node-1,split-nodes,swap-1-3,remove-worst");
+  figure.settle();
+  CHECK(figure.shows(balance_words::swap_again));
+  figure.tap("split-nodes");
+  figure.use("swap-2-4,remove-worst");
+  figure.settle();
+  CHECK(figure.has_won());
 }
 
 TEST_CASE("The history counts the same keys as the picture", "[consistent-hash-ring]") {

@@ -87,7 +87,8 @@ TEST_CASE("The crash step is lost and then kept, and its picture says why",
   check_labels(session, stage_texts::crash_chip, 5);
   CHECK(play::moves(session, "node-1=false") == texts::crash_failing_over);
   CHECK(play::moves(session, "...") == texts::crash_survived);
-  check_labels(session, texts::fate_survived, 1);
+  check_labels(session, texts::fate_survived, 0);
+  check_labels(session, texts::had_a_copy, 1);
   CHECK(play::moves(session, "node-4=false ...") == texts::crash_first_lost);
   check_labels(session, hundred_lost(), 1);
   check_labels(session, texts::took_over_without, 1);
@@ -153,7 +154,7 @@ TEST_CASE("The ocean puzzle explains each option on its board",
     play::moves(session, phrase({"topology=", texts::topologies[i].id,
                                  " conflicts=", texts::policies[i].id}));
     for (const ImVec2 size : topology_boards) {
-      CHECK(play::scene_shows(session, texts::design_notes[i], size));
+      CHECK(play::scene_shows(session, fill(texts::design_notes[i], {{"w", 3}}), size));
       CHECK(play::scene_shows(session, texts::policy_notes[i], size));
     }
   }

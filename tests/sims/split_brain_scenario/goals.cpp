@@ -135,6 +135,23 @@ TEST_CASE("Healing link by link waits for the two writes, as Heal Partition does
   CHECK(figure.shows(texts::conflict_detected));
 }
 
+TEST_CASE("Healing before the logs differ asks for another try", "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario"};
+  figure.start_goal(1);
+  CHECK(card_after(figure, {"cut-1-2", "heal"}).view() == texts::goal_split_again.view());
+  card_after(figure, {"partition", "heal", "resolve-lww"});
+  CHECK(figure.has_won());
+}
+
+TEST_CASE("The goal that starts with a cut offers one on every link", "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario"};
+  figure.start_goal(3);
+  const std::vector<std::string> labels = figure.labels();
+  CHECK(std::count(labels.begin(), labels.end(), texts::cut_here.view()) == 3);
+  figure.use("cut-1-2");
+  CHECK_FALSE(figure.shows(texts::cut_here));
+}
+
 TEST_CASE("The first goal stops suggesting early writes once both are sent",
           "[split-brain-scenario]") {
   play::Figure figure{"split-brain-scenario"};
