@@ -146,6 +146,7 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
 void ConsistentHashRing::split_nodes() {
   if (settings_.vnodes > 1 && outcome_.swaps > 0 && outcome_.swaps < max_swaps) {
     change_nodes(Kind::joined, spare());
+    rebuild_ring(Kind::vnodes);
     return;
   }
   if (std::exchange(settings_.vnodes, 1) > 1) set_ring(ring_with(1));

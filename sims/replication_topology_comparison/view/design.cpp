@@ -16,7 +16,7 @@ struct DesignPlan {
   bool is_tight;
 };
 constexpr DesignPlan wide_design{.topologies = {.first = {288, 23}, .step = {212, 0}},
-                                 .topology_note = {500, 61},
+                                 .topology_note = {500, 66},
                                  .policies_y = 490,
                                  .is_tight = false};
 constexpr DesignPlan narrow_design{.topologies = {.first = {195, 18}, .step = {0, 36}},
