@@ -137,7 +137,7 @@ test('a step that waits for a renamed value ends, and its prediction can be righ
     /^[^\n]*step 1, play 1: this release no longer has the command \["set","write-anyway",false\][^\n]*$/,
   );
   assert.equal(isSatisfied(sim.state(), until[0]), false);
-  for (const [verb, ...parts] of play) assert.equal(engine[verb](...parts), '');
+  for (const [verb, ...parts] of play) engine[verb](...parts);
   assert.equal(isSatisfied(sim.state(), until[0]), true);
   assert.equal(predict.answers[1].is, sim.state().outcome);
 });

@@ -5,10 +5,10 @@ export interface ProgramEditor {
   /** Implements microsim.program(), which gets or sets the source code. */
   program(text?: string): string;
   /**
-   * Sends the editor's text to the sim, and throws if the sim rejects it. `forRun` means that a run is about to start,
-   * so the editor also reveals the scene and clears its status line.
+   * Sends the editor's text to the sim, and throws if the sim rejects it. If a `button` is about to be
+   * pressed, the editor also reveals the scene and clears its status line.
    */
-  submit(forRun?: boolean): void;
+  submit(button?: 'run' | 'find'): void;
   /**
    * Continues a search in proportion to the seconds of microsim.advance(), and returns whether it is still running.
    * The engine's own advance() would finish it, which can block the page for minutes.

@@ -25,7 +25,7 @@ const engine = {
     const entries = [...serialized.matchAll(/(.*?)\0(.*?)\0/gs)].map(([, key, sentence]) => [key, sentence]);
     this.table = Object.fromEntries(entries);
     const [key] = entries.find(([key, sentence]) => !(key in english) || translationError(sentence, english[key])) ?? [];
-    return key ? JSON.stringify({ reason: key }) : '';
+    return key ?? '';
   },
 };
 

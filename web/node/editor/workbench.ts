@@ -216,13 +216,12 @@ export class Workbench implements ProgramEditor {
     return this.editor.text;
   }
 
-  /**
-   * Sends the editor's text to the sim if it has changed. `forRun` also uncovers the scene and clears the status line.
-   */
-  submit(forRun = false): void {
+  submit(pressed?: 'run' | 'find'): void {
     this.syncExercise();
     if (this.isEdited()) this.sendToSim(this.editor.text);
-    if (!forRun) return;
+    if (!pressed) return;
+    // A search can end before the page's next update.
+    if (pressed === 'find') this.isAwaitingFailure = true;
     this.tabs.beginRun();
     this.tabs.uncoverStage();
     this.showStatus('');

@@ -89,7 +89,7 @@ export class MicroSimApi implements MicroSim {
 
   press(id: string): void {
     // Write a Node's 'run' and 'find' buttons must use the code that is in the editor now.
-    if (id === 'run' || id === 'find') this.editor?.submit(true);
+    if (id === 'run' || id === 'find') this.editor?.submit(id);
     this.runCommand((engine) => engine.press(checkId(id)));
   }
 
