@@ -11,6 +11,7 @@ export interface PageState {
   timeControl(): [Control];
   /** Every control, including the faults. */
   controls(): Control[];
+  /** For microsim.hint(). The page's own status line comes with page(). */
   statusLine(): Hint;
   /** The model's state, as in microsim.state(). */
   state(): State;
