@@ -80,7 +80,8 @@ class Workbench::BugSearch : public Job {
   Workbench& workbench_;
 };
 
-Workbench::Workbench(const Sim& sim, std::uint32_t seed, std::shared_ptr<Workspace> workspace)
+Workbench::Workbench(const Sim& sim, std::uint32_t seed,
+                     const std::shared_ptr<Workspace>& workspace)
     : Session(sim, seed,
               [workspace](std::uint64_t model_seed) -> std::unique_ptr<Model> {
                 auto made = std::make_unique<WriteANode>(model_seed);

@@ -48,7 +48,7 @@ class Workbench : public Session {
   class BugSearch;
   enum class Author { user, stranger };
 
-  Workbench(const Sim& sim, std::uint32_t seed, std::shared_ptr<Workspace> workspace);
+  Workbench(const Sim& sim, std::uint32_t seed, const std::shared_ptr<Workspace>& workspace);
 
   const WriteANode& node_model() const { return static_cast<const WriteANode&>(model()); }
   std::optional<Error> replace_program(std::string_view text, Author author);

@@ -146,7 +146,10 @@ function compile(lines) {
   const { status, stdout } = spawnSync('node_modules/.bin/tsc', ['-p', FOLDER, '--pretty', 'false'], {
     encoding: 'utf8',
   });
-  assert.equal(status, 0, stdout.slice(0, 3000));
+  // Each line starts with the name of its binding.
+  const source = lines.join('\n').split('\n');
+  const errors = stdout.replace(/^\S*real\.ts\((\d+),\d+\)/gm, (_, line) => source[line - 1].match(/const (\w+)/)?.[1]);
+  assert.equal(status, 0, [...new Set(errors.split('\n'))].join('\n').slice(0, 3000));
 }
 
 const allBindings = new Map(simIds.flatMap((id) => bindingsOf(engines[id])).map((binding) => [binding.name, binding]));

@@ -112,19 +112,19 @@ class Stage {
   std::vector<std::vector<Command>> waiting_gestures_;
   bool visible_ = true;
   bool has_been_seen_ = false;
-  Milliseconds hold_at_ = Milliseconds::max();
+  bool was_animating_ = false;     // Scene::moving() as of the last frame
+  bool notified_running_ = false;  // Session::running() as of the last notification
   // How many more frames to draw even if nothing moves. Input asks for more than one, because a
   // click's effect only shows in the frame after it is handled.
   int frames_to_draw_ = 3;
+  Milliseconds hold_at_ = Milliseconds::max();
   std::uint64_t frame_count_ = 0;
   std::uint64_t unchanged_frames_ = 0;  // since the last one that changed a pixel
   std::uint64_t last_tick_ms_ = 0, last_notified_ms_ = 0;
   // The session's change counter as of the last frame and the last notification.
   std::uint64_t drawn_changes_ = 0, notified_changes_ = 0;
-  bool notified_running_ = false;  // Session::running() as of the last notification
-  std::string drawn_chips_;        // whose chips the last frame showed
-  std::string notified_targets_;   // their ids, labels and states
-  bool was_animating_ = false;     // Scene::moving() as of the last frame
+  std::string drawn_chips_;       // whose chips the last frame showed
+  std::string notified_targets_;  // their ids, labels and states
   // The scene's size now and at the last notification.
   ImVec2 scene_size_{0, 0}, notified_scene_size_{0, 0};
   // The controls' positions at the time of the page's last command. The next frame compares them
