@@ -149,5 +149,5 @@ test('an error names the step and what is allowed', async ({ page }) => {
   expect(reading('<!doctype html>')).toThrow(/a\.json .* valid JSON/);
   expect(reading('null')).toThrow(/the file is null/);
   expect(reading('[null]')).toThrow(/step 1 is null/);
-  for (const key of WORDS) expect(MANUAL).toContain(`"${key}"`);
+  for (const key of WORDS) expect(MANUAL).toContain(`\`${key}\``);
 });
