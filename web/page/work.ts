@@ -1,19 +1,13 @@
 // Does the engine's long work in slices, so that the page keeps responding: a link, a replay, a jump or a search.
 
 import { element, requireElement } from '../common/element';
+import { nextTask } from '../common/next-task';
 import type { Engine } from '../module/engine';
 import { sayWarning } from './api/warnings';
 
 /** How long the page may be busy at a time, and how long work may take before its progress is shown. */
 const SLICE_MS = 30;
 const QUIET_MS = 300;
-
-/** Unlike a timer, a message isn't delayed in a background tab. */
-function nextTask(): Promise<unknown> {
-  const { port1, port2 } = new MessageChannel();
-  port2.postMessage(0);
-  return new Promise((resolve) => (port1.onmessage = resolve));
-}
 
 /** A progress bar with a Stop button, over the scene. */
 function createNotice(words: string, onStop: () => void) {
@@ -64,7 +58,7 @@ export class WorkRunner {
   }
 
   /** Call this after anything that may have left work. Short work is finished by the time it returns. */
-  async resume(words = 'work_progress' as 'work_progress' | 'link_progress'): Promise<void> {
+  async resume(words: 'work_progress' | 'link_progress' = 'work_progress'): Promise<void> {
     const { engine } = this;
     if (this.isRunning || !engine.hasWork()) return;
     this.isRunning = true;

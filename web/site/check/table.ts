@@ -7,7 +7,7 @@ import { say as sayResult } from '../../page/results/report';
 import { say } from '../say';
 import { download } from './download';
 import { type Column, type Gradebook, headingOf, notesOn, type Row, verdictOf } from './gradebook';
-import { nextTask } from './pause';
+import { startSlice } from './pause';
 import type { HandIn } from './row';
 import type { Entry } from './sheets';
 import { handInView, missingAnswer } from './view';
@@ -41,7 +41,7 @@ function cellOf(entry: Entry | undefined, handIn: HandIn): HTMLElement {
 
 /** A hidden tab draws no frames. */
 const nextFrame = (): Promise<unknown> =>
-  document.hidden ? nextTask() : new Promise((resolve) => requestAnimationFrame(resolve)).then(nextTask);
+  document.hidden ? startSlice() : new Promise((resolve) => requestAnimationFrame(resolve)).then(startSlice);
 
 export class GradebookView {
   private readonly downloadButton = element('button', { type: 'button', disabled: true }, say('check.script.download'));
