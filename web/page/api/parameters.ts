@@ -231,9 +231,12 @@ export class Parameters {
     const renderer = this.isTextOnly ? '&renderer=none' : '';
     const scale = this.scale ? `&scale=${this.scale}` : '';
     const only = this.only && `&only=${this.only}`;
-    const parts = (this.timeline ? '' : '&timeline=0') + (this.isSingleTask ? '&figure=1' : '');
-    const look = (this.showsGoals ? '' : '&goals=0') + (this.accent && `&accent=${this.accent}`);
-    return theme + look + only + parts + scale + renderer + (this.lang && `&lang=${this.lang}`);
+    const timeline = this.timeline ? '' : '&timeline=0';
+    const figure = this.isSingleTask ? '&figure=1' : '';
+    const goals = this.showsGoals ? '' : '&goals=0';
+    const accent = this.accent && `&accent=${this.accent}`;
+    const lang = this.lang && `&lang=${this.lang}`;
+    return theme + goals + accent + only + timeline + figure + scale + renderer + lang;
   }
 
   /**

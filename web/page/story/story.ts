@@ -141,7 +141,7 @@ export class StoryNarrator {
   private narrateTask(page: Page, story: StoryState): Omit<Narration, 'kind' | 'isAnnounced'> {
     const { screen, current, steps, puzzles, budget, budgetUsed = 0, budgetMost = 0 } = story;
     const hasLostPoint = screen === 'result' && this.pointOf(story) === 'lost';
-    const state = isWatchedSolution(story) ? 'watched' : hasLostPoint ? 'won' : stateOf(story);
+    const state = stateOf(story, hasLostPoint);
     const stars = { solved: puzzles.filter((puzzle) => this.hasStar(puzzle)).length, count: puzzles.length };
     const task = [...steps, ...puzzles][current];
     if (screen === 'challenge') this.lastOpenTask = current;
@@ -316,7 +316,10 @@ function isWatchedSolution(story: StoryState): boolean {
   return story.screen === 'result' && !!puzzle?.shown && !puzzle.solved;
 }
 
-function stateOf({ screen, answers, isSolved, tone }: StoryState): NonNullable<Narration['state']> {
+function stateOf(story: StoryState, hasLostPoint: boolean): NonNullable<Narration['state']> {
+  const { screen, answers, isSolved, tone } = story;
+  if (isWatchedSolution(story)) return 'watched';
+  if (hasLostPoint) return 'won';
   if (answers) return 'predict';
   if (screen === 'result') return isSolved ? 'solved' : 'won';
   return tone === 'lost' ? 'lost' : 'open';
