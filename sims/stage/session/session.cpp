@@ -76,14 +76,14 @@ std::optional<Error> Session::use_builtin_control(const Command& command) {
 // A move that takes the place of something has to be valid in the run without it.
 std::optional<Error> Session::validate_move(const Command& move) const {
   std::optional<Timeline::Position> start = tasks_.attack_undone_by(move);
-  if (!start && replaces_passing_value(move))
+  if (replaces_passing_value(move))
     start = Timeline::Position{timeline().now(), timeline().position().applied - 1};
   return start ? validate_command(timeline().copy_until(*start).model(), move)
                : validate_command(model(), move);
 }
 
 void Session::make_move(Command move) {
-  const bool is_next_value = !tasks_.attack_undone_by(move) && replaces_passing_value(move);
+  const bool is_next_value = replaces_passing_value(move);
   tasks_.before_command(move);
   const bool continues_gesture = simulation_.prepare_for_move();
   if (is_next_value) {
@@ -112,7 +112,7 @@ void Session::check_goals() {
 // A drag gives a command for every notch of a slider. Each takes the place of the one before, so
 // the drag has the same result as a click on its last value, and its run fits in a link.
 bool Session::replaces_passing_value(const Command& move) const {
-  if (!run_.is_mid_gesture()) return false;
+  if (!run_.is_mid_gesture() || tasks_.attack_undone_by(move)) return false;
   const auto log = timeline().commands();
   if (!timeline().at_end() || log.empty() || log.back().command.id != move.id) return false;
   if (find(move.id)->kind != ControlKind::slider) return false;
