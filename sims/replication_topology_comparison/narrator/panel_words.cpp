@@ -147,7 +147,8 @@ PanelWords panel_words(const ReplicationTopologyComparison& model, Topology topo
   PanelTexts chosen = trial ? texts_for_trial(*trial, clusters, topology, ledger, result)
                             : texts_for_deposits(clusters, topology, ledger);
   // "No loss" beside a stale replica needs its explanation.
-  if (chosen.tone == Tone::good && ledger.has_node_behind()) chosen.reason = texts::why_survived;
+  const bool counts_copies = chosen.tone == Tone::good && ledger.has_node_behind();
+  if (counts_copies) chosen.reason = texts::why_survived;
   const bool is_reading = trial == TrialKind::reads;
   const auto filled = [&](Text text) {
     return fill(text,
@@ -161,7 +162,8 @@ PanelWords panel_words(const ReplicationTopologyComparison& model, Topology topo
   };
   return {{filled(chosen.headline.in_full), filled(chosen.headline.in_short)},
           filled(chosen.reason),
-          chosen.tone};
+          chosen.tone,
+          counts_copies};
 }
 
 }  // namespace microsims::topology_sim

@@ -18,6 +18,7 @@ struct PanelWords {
   TwoWordings headline{};
   std::string reason{};
   Tone tone = Tone::plain;
+  bool counts_copies = false;  ///< the reason says how many nodes have every deposit
 };
 
 /// The result of the trial on screen, or else what has become of the reader's deposits.

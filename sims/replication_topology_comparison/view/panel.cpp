@@ -403,13 +403,13 @@ class Panel : Diagram {
   }
 
   void draw_result() const {
-    const auto [headline, reason, tone] = topology_sim::panel_words(model_, topology_);
+    const auto [headline, reason, tone, counts_copies] =
+        topology_sim::panel_words(model_, topology_);
     const bool has_bar = trial_ && !is_testing(TrialKind::conflicts);
     Box rest = foot();
     const bool has_small_tokens = radius_ < 1.5f * em_;  // with room for only their numbers
     const bool is_blocked = trial_ && model_.results()[static_cast<int>(topology_)].is_blocked();
     // A range that starts at $0 would seem to contradict "No loss", so the reason counts the copies instead.
-    const bool counts_copies = tone == Tone::good && ledger_.has_node_behind();
     const bool needs_balances = has_small_tokens && !has_bar && !is_blocked && !counts_copies &&
                                 !database_.writes().empty();
     if (needs_balances) draw_balances(cut_top(rest, 1.25f * em_).center());
