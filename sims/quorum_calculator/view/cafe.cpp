@@ -179,14 +179,17 @@ struct Receipt {
   Color color = Color::idle;
   Text stamp{};
   Mood mood = Mood::calm;
+  bool is_aimed_at = false;
 };
 
-Receipt receipt_for(const Sale* sale, const Outcome& outcome) {
+Receipt receipt_for(const Sale* sale, const Outcome& outcome, bool aims_at_older_price) {
   if (!sale && outcome.has_read_failed()) return {Color::idle, texts::failed, Mood::wronged};
   if (!sale) return {};
-  if (sale->is_stale) return {Color::bad, texts::stale_stamp, Mood::pleased};
-  if (sale->went_back()) return {Color::bad, texts::older_stamp, Mood::pleased};
-  return {Color::read, {}, Mood::pleased};
+  if (!sale->is_stale && !sale->went_back()) return {Color::read, {}, Mood::pleased};
+  const Text stamp = sale->is_stale ? texts::stale_stamp : texts::older_stamp;
+  // A red stamp's cross would contradict the aim's check mark.
+  const bool is_aimed_at = aims_at_older_price && sale->went_back();
+  return {is_aimed_at ? Color::read : Color::bad, stamp, Mood::pleased, is_aimed_at};
 }
 
 // A customer's turn at the checkout. Their receipt is blank until `sale` has happened.
@@ -217,10 +220,7 @@ void draw_aim(Board& board, const Outcome& outcome, const Turn& turn, const Box&
 void draw_checkout(Board& board, const Outcome& outcome, const CafePlan& plan,
                    const CheckoutPlan& checkout, float x, const Turn& turn) {
   const Sale* sale = turn.sale;
-  Receipt look = receipt_for(sale, outcome);
-  // Here the older price is the aim, and a stamp's cross would contradict the aim's check mark.
-  const bool is_aimed_at = board.has_layout(Layout::two_customers) && sale && sale->went_back();
-  if (is_aimed_at) look.color = Color::read;
+  const Receipt look = receipt_for(sale, outcome, board.has_layout(Layout::two_customers));
   const Box receipt = draw_paper(board, {.top = {x, checkout.receipts_top},
                                          .width = plan.receipt_width,
                                          .title = fill(sale ? texts::paid : texts::pays,
@@ -228,7 +228,7 @@ void draw_checkout(Board& board, const Outcome& outcome, const CafePlan& plan,
                                          .value = sale ? price_of(sale->version) : "?",
                                          .color = look.color,
                                          .footer = checkout.footer_ems * board.em()});
-  if (is_aimed_at) {
+  if (look.is_aimed_at) {
     draw_tag(board, checkout.stamp(receipt), look.stamp, look.color);
   } else if (!look.stamp.empty()) {
     draw_stamp(board, checkout.stamp(receipt), look.stamp);
