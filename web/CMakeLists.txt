@@ -18,7 +18,12 @@ target_compile_definitions(module-options INTERFACE
 
 # A file in module/bindings that is named after a sim goes only into that sim's module (add_module).
 microsims_glob(binding_sources module *.cpp bindings/*.cpp)
-list(FILTER binding_sources EXCLUDE REGEX "/write_a_node\\.cpp$")
+foreach(source IN LISTS binding_sources)
+  cmake_path(GET source STEM name)
+  if(EXISTS "${PROJECT_SOURCE_DIR}/sims/${name}/about.json")
+    list(REMOVE_ITEM binding_sources "${source}")
+  endif()
+endforeach()
 add_library(bindings OBJECT ${binding_sources})
 target_compile_definitions(bindings PRIVATE MICROSIMS_VERSION="${PROJECT_VERSION}")
 target_link_libraries(bindings PUBLIC module-options stage PRIVATE own-code)
