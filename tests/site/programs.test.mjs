@@ -206,6 +206,16 @@ test('printing changes neither the verdict nor the run', () => {
   assert.deepEqual(loud, { state: quiet.state, lines: MAX_LINES });
 });
 
+test('line numbers, error codes and IDs read as they do in the program, without a thousands separator', () => {
+  assert.match(judged('echo', `${'\n'.repeat(1233)}null.x;`).verdict.words, /line 1234\b/);
+  judged('echo', "node.on('echo', (request) => node.reply(request, { type: 'error', code: 1234 }));");
+  const shown = JSON.stringify([engine.state(), engine.trace()]);
+  assert.match(shown, /code 1234\b.*: error 1234\b/);
+  assert.doesNotMatch(shown, /1,234/);
+  const sameId = "node.on('generate', (request) => node.reply(request, { type: 'generate_ok', id: 123456 }));";
+  assert.match(judged('unique-ids', sameId).verdict.words, /ID 123456\b/);
+});
+
 test('a piece leaves a shebang on the first line', () => {
   const program = applyPiece(`#!/usr/bin/env node\n${example('broadcast', 'start')}`, 'broadcast', 'retry');
   assert.equal(judged('broadcast', program).verdict.ok, true);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "stage/model/words.hpp"
+#include "stage/text/figures.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {
@@ -12,6 +13,7 @@ std::string_view unquoted(std::string_view json) {
   return json.size() > 2 && json.front() == '"' ? json.substr(1, json.size() - 2) : json;
 }
 
+// A sentence with such a value uses fill_verbatim(), so that it reads as it does in the program.
 std::string value_in_words(std::string_view json) {
   return clipped(unquoted(json), 24);
 }
@@ -50,13 +52,13 @@ Judgment duplicate_id(const Run& run, const Verdict& verdict) {
     sentence = restarted ? texts::id_again_after_restart : texts::id_again;
   }
   return {"duplicate-id",
-          fill(sentence, {{"node", first.node + 1},
-                          {"id", value_in_words(verdict.value)},
-                          {"client", first.client},
-                          {"time", time_of(first.ended_at)},
-                          {"other_node", second.node + 1},
-                          {"other", second.client},
-                          {"later", time_of(second.ended_at)}}),
+          fill_verbatim(sentence, {{"node", first.node + 1},
+                                   {"id", value_in_words(verdict.value)},
+                                   {"client", first.client},
+                                   {"time", time_of(first.ended_at)},
+                                   {"other_node", second.node + 1},
+                                   {"other", second.client},
+                                   {"later", time_of(second.ended_at)}}),
           advice};
 }
 
@@ -64,12 +66,12 @@ Judgment lost_message(const Run& run, const Verdict& verdict) {
   const Operation& broadcast = named(run, verdict, 0);
   const bool confirmed = broadcast.outcome == Operation::ok;
   return {"lost-message",
-          fill(confirmed ? texts::lost_message : texts::lost_unconfirmed,
-               {{"node", broadcast.node + 1},
-                {"value", value_in_words(verdict.value)},
-                {"time", time_of(confirmed ? broadcast.ended_at : broadcast.called_at)},
-                {"other", named(run, verdict, 1).node + 1},
-                {"later", time_of(verdict.at)}}),
+          fill_verbatim(confirmed ? texts::lost_message : texts::lost_unconfirmed,
+                        {{"node", broadcast.node + 1},
+                         {"value", value_in_words(verdict.value)},
+                         {"time", time_of(confirmed ? broadcast.ended_at : broadcast.called_at)},
+                         {"other", named(run, verdict, 1).node + 1},
+                         {"later", time_of(verdict.at)}}),
           advice_on_missing(run, verdict, broadcast.called_at, texts::advice_pass_on)};
 }
 
@@ -85,21 +87,22 @@ std::string register_sentence(const Operation& operation) {
     }
     if (operation.kind == Operation::cas &&
         operation.code == workload::error_code::precondition_failed) {
-      return fill(texts::found_other, {{"node", node}, {"from", from}, {"time", time}});
+      return fill_verbatim(texts::found_other, {{"node", node}, {"from", from}, {"time", time}});
     }
     return fill(texts::refused,
                 {{"node", node}, {"row", row_of(operation, false)}, {"time", time}});
   }
   if (operation.kind == Operation::cas) {
-    return fill(open ? texts::may_have_changed : texts::changed,
-                {{"node", node}, {"from", from}, {"to", to}, {"time", time}});
+    return fill_verbatim(open ? texts::may_have_changed : texts::changed,
+                         {{"node", node}, {"from", from}, {"to", to}, {"time", time}});
   }
   if (operation.kind == Operation::write) {
-    return fill(open ? texts::may_have_written : texts::wrote,
-                {{"node", node}, {"value", to}, {"time", time}});
+    return fill_verbatim(open ? texts::may_have_written : texts::wrote,
+                         {{"node", node}, {"value", to}, {"time", time}});
   }
-  return fill(texts::has_read,
-              {{"node", node}, {"value", value_in_words(operation.result)}, {"time", time}});
+  return fill_verbatim(
+      texts::has_read,
+      {{"node", node}, {"value", value_in_words(operation.result)}, {"time", time}});
 }
 
 // Whether the verdict ends with an acknowledged write and a later read that didn't return its value.
@@ -152,13 +155,14 @@ Judgment wrong_sum(const Run& run, const Verdict& verdict) {
   const std::string value = value_in_words(verdict.value), time = time_of(verdict.at);
   const std::string words =
       verdict.least == verdict.most
-          ? fill(texts::wrong_sum,
-                 {{"node", node}, {"value", value}, {"time", time}, {"sum", verdict.least}})
-          : fill(texts::wrong_sum_between, {{"node", node},
-                                            {"value", value},
-                                            {"time", time},
-                                            {"least", verdict.least},
-                                            {"most", verdict.most}});
+          ? fill_verbatim(
+                texts::wrong_sum,
+                {{"node", node}, {"value", value}, {"time", time}, {"sum", verdict.least}})
+          : fill_verbatim(texts::wrong_sum_between, {{"node", node},
+                                                     {"value", value},
+                                                     {"time", time},
+                                                     {"least", verdict.least},
+                                                     {"most", verdict.most}});
   const bool too_much = workload::whole_number(verdict.value).value_or(0) > verdict.most;
   return {"wrong-sum", words,
           too_much ? std::string{texts::advice_counted_twice}
@@ -185,8 +189,8 @@ Judgment no_recovery(const Run& run, const Verdict& verdict) {
   const NodeId node = operation.node + 1;
   const std::string fate =
       operation.code
-          ? fill(texts::write_refused,
-                 {{"row", row}, {"node", node}, {"time", time}, {"code", *operation.code}})
+          ? fill_verbatim(texts::write_refused,
+                          {{"row", row}, {"node", node}, {"time", time}, {"code", *operation.code}})
           : fill(texts::write_unanswered, {{"row", row}, {"node", node}, {"time", time}});
   return {"no-recovery", phrase({fill(texts::no_write, {{"seconds", seconds}}), " ", fate}),
           advice};
@@ -197,8 +201,9 @@ Judgment stopped(const Run& run, const Verdict& verdict) {
   const NodeId node = verdict.node + 1;
   const std::string value = value_in_words(verdict.value), time = time_of(verdict.at);
   const auto at_line = [&](Text with, Text without) {
-    return fill(verdict.line ? with : without,
-                {{"node", node}, {"line", verdict.line}, {"error", clipped(verdict.value, 120)}});
+    return fill_verbatim(
+        verdict.line ? with : without,
+        {{"node", node}, {"line", verdict.line}, {"error", clipped(verdict.value, 120)}});
   };
   switch (verdict.kind) {
     case Verdict::too_many_steps:
@@ -222,10 +227,12 @@ Judgment stopped(const Run& run, const Verdict& verdict) {
                    {{"megabytes", run.settings.limits.bytes / 1'000'000}, {"time", time}}),
               texts::advice_bytes};
     case Verdict::unknown_receiver:
-      return {"unknown-receiver", fill(texts::unknown_receiver, {{"node", node}, {"name", value}}),
+      return {"unknown-receiver",
+              fill_verbatim(texts::unknown_receiver, {{"node", node}, {"name", value}}),
               fill(texts::advice_receiver, {{"last", run.settings.nodes}})};
     case Verdict::service_is_off:
-      return {"service-is-off", fill(texts::service_is_off, {{"node", node}, {"name", value}}),
+      return {"service-is-off",
+              fill_verbatim(texts::service_is_off, {{"node", node}, {"name", value}}),
               texts::advice_replicate};
     case Verdict::internal_error:
       return {"internal-error",
@@ -235,8 +242,8 @@ Judgment stopped(const Run& run, const Verdict& verdict) {
       return {"not-a-reply", fill(texts::not_a_reply, {{"node", node}, {"time", time}}),
               texts::advice_reply};
     case Verdict::no_setup:
-      return {"no-setup", fill(texts::no_setup, {{"node", node}, {"type", value}}),
-              fill(texts::advice_setup, {{"type", value}})};
+      return {"no-setup", fill_verbatim(texts::no_setup, {{"node", node}, {"type", value}}),
+              fill_verbatim(texts::advice_setup, {{"type", value}})};
     default:
       return {"error", at_line(texts::error_in_line, texts::error),
               verdict.line ? texts::advice_error_in_line : texts::advice_error};
@@ -312,20 +319,21 @@ Text title_of(const Verdict& verdict) {
 std::string cause_of(const Run& run) {
   const Verdict& verdict = run.verdict;
   const std::string value = value_in_words(verdict.value);
-  if (verdict.line) return fill(texts::cause_line, {{"line", verdict.line}});
+  if (verdict.line) return fill_verbatim(texts::cause_line, {{"line", verdict.line}});
   if (verdict.kind == Verdict::duplicate_id) {
     const bool has_forgotten =
         !verdict.restarts.empty() && named(run, verdict, 0).node == named(run, verdict, 1).node;
-    return fill(has_forgotten ? texts::cause_restart : texts::cause_duplicate_id, {{"id", value}});
+    return fill_verbatim(has_forgotten ? texts::cause_restart : texts::cause_duplicate_id,
+                         {{"id", value}});
   }
   if (verdict.kind == Verdict::lost_message)
-    return fill(texts::cause_lost_message, {{"value", value}});
+    return fill_verbatim(texts::cause_lost_message, {{"value", value}});
   if (verdict.kind == Verdict::wrong_sum && verdict.least == verdict.most) {
-    return fill(texts::cause_wrong_sum, {{"sum", verdict.least}, {"value", value}});
+    return fill_verbatim(texts::cause_wrong_sum, {{"sum", verdict.least}, {"value", value}});
   }
   if (verdict.kind != Verdict::not_linearizable || !misses_write(run, verdict)) return {};
   const Operation& write = named(run, verdict, verdict.operations.size() - 2);
-  return fill(texts::cause_missed_write, {{"value", value_in_words(write.argument)}});
+  return fill_verbatim(texts::cause_missed_write, {{"value", value_in_words(write.argument)}});
 }
 
 Text meaning_of_error(std::int64_t code) {
@@ -402,7 +410,7 @@ std::string row_of(const Operation& operation, bool ended) {
   }
   if (!ended) return request;
   if (operation.code)
-    return fill(texts::row_error, {{"request", request}, {"code", *operation.code}});
+    return fill_verbatim(texts::row_error, {{"request", request}, {"code", *operation.code}});
   if (operation.outcome != Operation::ok)
     return fill(operation.answer ? texts::row_malformed : texts::row_unanswered,
                 {{"request", request}});
@@ -423,7 +431,8 @@ Judgment judgment_of(const Run& run, const Verdict& verdict) {
               texts::advice_find};
     case Verdict::wrong_type:
       return {"wrong-type",
-              fill(texts::wrong_type, {{"node", node}, {"request", request()}, {"type", value}}),
+              fill_verbatim(texts::wrong_type,
+                            {{"node", node}, {"request", request()}, {"type", value}}),
               fill(texts::advice_type, {{"type", verdict.expected}})};
     case Verdict::bad_member:
       return {"bad-member",
@@ -431,13 +440,13 @@ Judgment judgment_of(const Run& run, const Verdict& verdict) {
                    {{"node", node}, {"request", request()}, {"member", verdict.expected}}),
               texts::advice_member};
     case Verdict::extra_member:
-      return {
-          "extra-member",
-          fill(texts::extra_member, {{"node", node}, {"request", request()}, {"member", value}}),
-          texts::advice_extra_member};
+      return {"extra-member",
+              fill_verbatim(texts::extra_member,
+                            {{"node", node}, {"request", request()}, {"member", value}}),
+              texts::advice_extra_member};
     case Verdict::refused_echo:
       return {"refused-echo",
-              fill(texts::refused_echo, {{"node", node}, {"code", value}, {"time", time}}),
+              fill_verbatim(texts::refused_echo, {{"node", node}, {"code", value}, {"time", time}}),
               texts::advice_refused_echo};
     case Verdict::no_answer:
       return {"no-answer",
@@ -448,14 +457,15 @@ Judgment judgment_of(const Run& run, const Verdict& verdict) {
               texts::advice_answer};
     case Verdict::only_errors:
       return {"only-errors",
-              fill(texts::only_errors, {{"node", node}, {"request", request()}, {"code", value}}),
+              fill_verbatim(texts::only_errors,
+                            {{"node", node}, {"request", request()}, {"code", value}}),
               fill(texts::advice_errors, {{"request", request()}})};
     case Verdict::wrong_echo:
       return {"wrong-echo",
-              fill(texts::wrong_echo, {{"client", named(run, verdict, 0).client},
-                                       {"node", node},
-                                       {"sent", clipped(verdict.expected, 32)},
-                                       {"value", clipped(verdict.value, 32)}}),
+              fill_verbatim(texts::wrong_echo, {{"client", named(run, verdict, 0).client},
+                                                {"node", node},
+                                                {"sent", clipped(verdict.expected, 32)},
+                                                {"value", clipped(verdict.value, 32)}}),
               texts::advice_echo};
     case Verdict::duplicate_id:
       return duplicate_id(run, verdict);
@@ -465,7 +475,7 @@ Judgment judgment_of(const Run& run, const Verdict& verdict) {
       return {"never-read", texts::never_read, texts::advice_never_read};
     case Verdict::invented_message:
       return {"invented-message",
-              fill(texts::invented, {{"node", node}, {"value", value}, {"time", time}}),
+              fill_verbatim(texts::invented, {{"node", node}, {"value", value}, {"time", time}}),
               texts::advice_invented};
     case Verdict::wrong_sum:
       return wrong_sum(run, verdict);

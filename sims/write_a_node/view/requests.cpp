@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "stage/diagrams/colors.hpp"
+#include "stage/text/figures.hpp"
 #include "write_a_node/model/node_state.hpp"
 #include "write_a_node/model/verdict.hpp"
 #include "write_a_node/view/view.hpp"
@@ -61,7 +62,7 @@ std::string result_of(const Operation& operation, bool explains_errors) {
   if (operation.code == workload::error_code::key_does_not_exist) return texts::result_no_key;
   if (operation.code && explains_errors && !meaning_of_error(*operation.code).empty())
     return meaning_of_error(*operation.code);
-  if (operation.code) return fill(texts::result_error, {{"code", *operation.code}});
+  if (operation.code) return fill_verbatim(texts::result_error, {{"code", *operation.code}});
   if (operation.outcome != Operation::ok)
     return operation.answer ? texts::result_malformed : texts::result_unanswered;
   return operation.result.empty() ? texts::result_ok : clipped(readable(operation.result), 60);
