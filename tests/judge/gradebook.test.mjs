@@ -243,7 +243,7 @@ test('no cell is a formula, whether a spreadsheet splits at commas or at semicol
 });
 
 test('a list within a cell gets no apostrophes', () => {
-  assert.ok(CSV.row({ file: 'a.js', status: 'failed', message: 'Two reasons:\n\n- lag\n- loss' }).includes('"Two reasons:\n\n\u00a0- lag\n\u00a0- loss"'));
+  assert.ok(CSV.row({ file: 'a.js', status: 'failed', warnings: [], trace: 'Two reasons:\n\n- lag\n- loss' }).includes('"Two reasons:\n\n\u00a0- lag\n\u00a0- loss"'));
 });
 
 test('a program for another challenge is told which handler it lacks', () => {
