@@ -218,15 +218,33 @@ Status balance_goal(const Attempt& attempt, const ConsistentHashRing& model) {
   return {};
 }
 
+Text aim_of_beat(const ConsistentHashRing& model) {
+  switch (balancing_of(model)) {
+    case Balancing::uneven:
+      return texts::balance_task;
+    case Balancing::even:
+      return texts::balance_aim_remove;
+    case Balancing::ruined:
+      return texts::balance_aim_split;
+    case Balancing::split:
+      return texts::balance_aim_swap;
+    case Balancing::tested:
+      return model.sample().most <= survivable_load ? texts::balance_aim_swap
+                                                    : texts::balance_aim_swap_again;
+  }
+  return {};
+}
+
 // Balancing has a task and hints for each beat.
 Text for_beat(Text sentence, const ConsistentHashRing& model) {
-  constexpr Text aims[] = {texts::balance_task, texts::balance_aim_remove, texts::balance_aim_split,
-                           texts::balance_aim_swap, texts::balance_aim_swap};
   const auto is = [sentence](Text other) { return sentence.view() == other.view(); };
-  if (is(texts::balance_task)) return aims[static_cast<int>(balancing_of(model))];
-  const bool is_hint = is(texts::balance_hint_1) || is(texts::balance_hint_2);
+  if (is(texts::balance_task)) return aim_of_beat(model);
+  const bool is_first_hint = is(texts::balance_hint_1);
+  const bool is_hint = is_first_hint || is(texts::balance_hint_2);
   if (!is_hint || model.settings().vnodes > 1) return sentence;
-  return is(texts::balance_hint_1) ? texts::balance_early_hint_1 : texts::balance_early_hint_2;
+  if (balancing_of(model) == Balancing::uneven)
+    return is_first_hint ? texts::balance_early_hint_1 : texts::balance_early_hint_2;
+  return is_first_hint ? texts::balance_loss_hint_1 : texts::balance_loss_hint_2;
 }
 
 std::string filled(Text sentence, const ConsistentHashRing& model) {

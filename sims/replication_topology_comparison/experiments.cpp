@@ -24,7 +24,15 @@ void explain_ratings(const Canvas& canvas, const Box&, const ReplicationTopology
 }
 
 void explain_quorums(const Canvas& canvas, const Box&, const ReplicationTopologyComparison& model) {
-  canvas.answer().lines = {explanation_of_quorums(model.rules())};
+  auto& [lines, table] = canvas.answer();
+  lines = {explanation_of_quorums(model.rules())};
+  table = {{{texts::write_quorum}, {texts::stale_if}}};
+  for (std::size_t w = 1; w <= World::nodes; ++w) {
+    const std::size_t missed = World::nodes - w;
+    const std::string when =
+        missed == 0 ? texts::stale_never : fill(texts::stale_if_at_most, {{"r", missed}});
+    table.push_back({{std::to_string(w)}, {when}});
+  }
 }
 
 }  // namespace microsims::topology_sim

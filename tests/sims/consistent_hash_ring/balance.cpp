@@ -152,11 +152,17 @@ TEST_CASE("Each beat of balancing has its own task, picture and moves", "[consis
   }
 }
 
-TEST_CASE("Before the split, a hint is about balancing", "[consistent-hash-ring]") {
+TEST_CASE("Balancing's task and hints are about the present beat", "[consistent-hash-ring]") {
   Session session{*find_sim("consistent-hash-ring"), 1};
   play::open_task(session, "balance");
-  CHECK(with_placeholders_filled(session.tasks(), balance_words::balance_hint_1) ==
-        balance_words::balance_early_hint_1.view());
+  const auto shown = [&](Text text) { return with_placeholders_filled(session.tasks(), text); };
+  CHECK(shown(balance_words::balance_hint_1) == balance_words::balance_early_hint_1.view());
+  play::moves(session, "place-4=360 ... place-3=270 ... remove-node-1 ...");
+  CHECK(shown(balance_words::balance_hint_1) == balance_words::balance_loss_hint_1.view());
+  play::moves(session, "split-nodes ... remove-worst ...");
+  CHECK(shown(balance_words::balance_hint_1) == balance_words::balance_hint_1.view());
+  CHECK(shown(balance_words::balance_task) ==
+        fill(balance_words::balance_aim_swap_again, {{"survivable", 4000}}));
 }
 
 TEST_CASE("Balancing says why an attempt fails", "[consistent-hash-ring][tasks]") {
