@@ -168,7 +168,7 @@ TEST_CASE("Pausing leaves work alone, and whatever changes the run stops it", "[
 }
 
 TEST_CASE("A drag whose replays overtake each other is one Undo, however late the last one ends",
-          "[work]") {
+          "[work][cross-sim]") {
   const auto session = play::open(*find_sim("sharding-strategies"), "story=0");
   play::perform(*session, "add-shard");
   const std::string before = play::link_to(*session);
