@@ -36,7 +36,9 @@ function isTranslated(): boolean {
  * strings per language, all in the same order.
  */
 function earlyTranslator(): (english: string) => string {
-  const lists: Record<string, string[]> = JSON.parse(document.getElementById('early-words')?.textContent ?? '{}');
+  // This can run while the HTML is still arriving, and the element is complete only once something follows it.
+  const element = document.getElementById('early-words');
+  const lists: Record<string, string[]> = element?.nextSibling ? JSON.parse(element.textContent!) : {};
   // 'long' is a pseudo-locale for testing layouts. It has no list, so mark the English instead.
   const list = language() === 'long' ? lists.en?.map((text) => `⟦${text}⟧`) : lists[language()];
   const reworded = ownWording('html');
